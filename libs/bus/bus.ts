@@ -3,7 +3,7 @@ import type { ServerAccess } from '../service/access.ts';
 import type { Log } from '../service/log.ts';
 import { openConnection } from './connection.ts';
 import { consumeDecisions, type DecisionHandler, type DecisionMeta, laterRecords } from './decisions.ts';
-import type { EventEnvelope } from './envelope.ts';
+import { type EventEnvelope, parseEvent } from './envelope.ts';
 import { consumeEvents, type EventHandler } from './events.ts';
 import { type DeadLetter, deadLetter, publish } from './publish.ts';
 import {
@@ -23,6 +23,7 @@ import {
   redeliveredSubject,
   usageSubject,
 } from './subjects.ts';
+import { answerAsWorker, askWorkers } from './workers.ts';
 
 /**
  * The message bus. It reconnects indefinitely and maintains its streams. A request without a response throws the
@@ -42,8 +43,13 @@ export interface Bus {
   publishEvent(parts: EventParts, event: EventEnvelope): Promise<'stored' | 'duplicate'>;
   /** Republishes an event under a separate subject. It needs a new ID. Throws as `publishEvent` does. */
   redeliverEvent(parts: EventParts, event: EventEnvelope): Promise<void>;
-  /** The latest event of every object, by subject. Includes everything published before the call. Of a deleted object it has only the identity. */
-  lastEvents(kube: string): Promise<Map<string, EventEnvelope>>;
+  /**
+   * The latest event of every object, by subject. Includes everything published before the call. Of a deleted object it has only the
+   * identity, and with `identities` of every object: those of a large fleet may not fit in the heap.
+   */
+  lastEvents(kube: string, only?: 'identities'): Promise<Map<string, EventEnvelope>>;
+  /** `undefined` if the subject has no readable event. Throws BUS_UNREACHABLE. */
+  lastEvent(subject: string): Promise<EventEnvelope | undefined>;
   /**
    * Handles events until the signal is aborted and running handlers have finished. Processes share a durable consumer.
    * A failed event is redelivered with backoff, and an unreadable one goes to DEAD. Delivery is at least once, so
@@ -67,6 +73,10 @@ export interface Bus {
     options: { durable: string; kube: string; signal: AbortSignal },
     handler: DecisionHandler,
   ): Promise<void>;
+  /** Answers each `askWorkers` with a report, until the signal is aborted. */
+  answerAsWorker(options: { kube: string; signal: AbortSignal }, report: () => Promise<object>): void;
+  /** The reports that arrive within `waitMs`, as JSON text. Throws BUS_UNREACHABLE. */
+  askWorkers(kube: string, waitMs: number): Promise<string[]>;
   /** The same cluster's records that were stored after this one, in order. */
   laterRecords(record: DecisionMeta): AsyncIterable<Record<string, unknown>>;
   /** The time of the oldest retained message. `undefined` for an empty stream. */
@@ -105,7 +115,11 @@ export async function connectBus(
       const subject = redeliveredSubject(parts);
       await publish(connection, { subject, payload: encode(event), id: event.id });
     },
-    lastEvents: (kube) => lastEvents(connection, kube),
+    lastEvents: (kube, only) => lastEvents(connection, kube, only),
+    async lastEvent(subject) {
+      const read = parseEvent((await lastPayload(connection, 'events', subject)) ?? '');
+      return read.ok ? read.event : undefined;
+    },
     consumeEvents: (consumeOptions, handler) => consumeEvents(connection, consumeOptions, handler),
     publishDecision: async (kube, key, id, record) =>
       publish(connection, { subject: decisionSubject(kube, key), payload: encode(record), id }),
@@ -114,6 +128,8 @@ export async function connectBus(
     },
     lastUsage: (kube) => lastPayload(connection, 'decisions', usageSubject(kube)),
     consumeDecisions: (consumeOptions, handler) => consumeDecisions(connection, consumeOptions, handler),
+    answerAsWorker: (answerOptions, report) => answerAsWorker(connection, answerOptions, report),
+    askWorkers: (kube, waitMs) => askWorkers(connection, kube, waitMs),
     laterRecords: (record) => laterRecords(connection, record),
     keptSince: (stream) => keptSince(connection, stream),
     removedCount: (stream) => removedCount(connection, stream),

@@ -77,23 +77,30 @@ function startOf({ since, lastOnly }: ReadOptions): {
   return { deliver_policy: DeliverPolicy.StartTime, opt_start_time: since.toISOString() };
 }
 
-/** The objects that were deleted in a week may not fit in the heap. */
-function withoutRemains(event: EventEnvelope): EventEnvelope {
-  if (event.type !== 'io.quorate.kube.deleted') return event;
+function withOnlyIdentity(event: EventEnvelope): EventEnvelope {
   const { apiVersion, kind, metadata } = event.data;
-  const { name, uid = '', resourceVersion = '' } = metadata;
-  return { ...event, data: { apiVersion, kind, metadata: { name, uid, resourceVersion } } };
+  const { name, namespace, uid = '', resourceVersion = '' } = metadata;
+  return {
+    ...event,
+    data: { apiVersion, kind, metadata: { name, ...(namespace && { namespace }), uid, resourceVersion } },
+  };
 }
 
 /** See `Bus.lastEvents`. Skips unparsable events. Throws BUS_UNREACHABLE. */
-export async function lastEvents(connection: Connection, kube: string): Promise<Map<string, EventEnvelope>> {
+export async function lastEvents(
+  connection: Connection,
+  kube: string,
+  only?: 'identities',
+): Promise<Map<string, EventEnvelope>> {
   const last = new Map<string, EventEnvelope>();
   const options = { deliver_policy: DeliverPolicy.LastPerSubject, filter_subjects: eventFilter(kube) };
   for await (const message of scan(connection, 'events', options, false)) {
     const parsed = parseEvent(message.data);
-    if (parsed.ok && parseEventSubject(message.subject))
-      last.set(message.subject, withoutRemains(parsed.event));
-    else last.delete(message.subject);
+    if (!parsed.ok || !parseEventSubject(message.subject)) last.delete(message.subject);
+    // The objects that were deleted in a week may not fit in the heap.
+    else if (only || parsed.event.type === 'io.quorate.kube.deleted')
+      last.set(message.subject, withOnlyIdentity(parsed.event));
+    else last.set(message.subject, parsed.event);
   }
   return last;
 }

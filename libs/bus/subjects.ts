@@ -61,6 +61,9 @@ export function decisionSubject(kube: string, key: ClusterKey): string {
  */
 export const usageSubject = (kube: string): string => `${decisionsPrefix}._usage.${token(kube)}`;
 
+/** No stream stores it. */
+export const workersSubject = (kube: string): string => `quorate.workers.${token(kube)}`;
+
 /** `undefined` for any other subject. */
 export function parseDecisionSubject(subject: string): { kube: string; key: ClusterKey } | undefined {
   const [kube, engine, namespace, name, ...rest] = tokensAfter(decisionsPrefix, subject);

@@ -4,6 +4,7 @@ import { labels, resourceTypes } from '../kube/object.ts';
 import type { Facts } from '../members/facts/facts.ts';
 import { observeIsolation } from '../members/observe/isolation.ts';
 import { breakDisk } from '../members/testing/disk-faults.ts';
+import { resumeTimers, withTimers } from '../reconciler/timers.ts';
 import { mongodbRules } from './mongodb/rules.ts';
 import { reconciled } from './testing/reconciled.ts';
 import { allSimulated } from './testing/simulated.ts';
@@ -70,10 +71,14 @@ test('a member that is cut off is fenced only once that has outlasted an electio
   const apart = Object.assign(cluster.node.running().at(-1) ?? assert.fail(), { isCutOff: true });
   await neverFences(cluster);
   const [{ facts }, nowMs] = [await cluster.pass(), cluster.node.nowMs()];
+  let last: Parameters<typeof resumeTimers>[0];
   const fencedAfter = (ms: number) => {
-    const seen = { ...(facts as Facts), ...observeIsolation(mongodbRules, facts as Facts, nowMs + ms) };
+    const timers = resumeTimers(last, () => ms);
+    const isolated = withTimers(timers, () => observeIsolation(mongodbRules, facts as Facts, nowMs + ms));
+    last = { value: timers.running(), ageMs: 3000 };
+    const seen = { ...(facts as Facts), ...isolated };
     const { steps } = cluster.engine.plan(mongodbRules.resource.spec.parse({}), seen, nowMs + ms);
     return steps.filter(({ why }) => why.includes('fencing it')).map(({ subject }) => subject);
   };
-  assert.deepEqual([0, 4000, 6000, 60_000].map(fencedAfter), [[], [], [apart.name], []]);
+  assert.deepEqual([0, 3000, 6000].map(fencedAfter), [[], [], [apart.name]]);
 });

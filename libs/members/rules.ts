@@ -82,6 +82,8 @@ export interface Rules<Spec = any, MemberStatus = any, Start = any> {
   serves?(report: MemberStatus): boolean;
   /** Whether the member has lost its peers, by the answers of all. It then does not serve, whatever it says itself. */
   isCutOff?(member: { name: string; group?: string | undefined }, all: Record<string, MemberStatus>): boolean;
+  /** Quorate opens no connection to its members, so their silence says nothing of the network. */
+  isNeverDialled?: true;
   /** The replica sets. Conditions, fault tolerance, the PDB and the gate before disruptions follow from them. */
   health?(seen: Observation<MemberStatus>): HealthReport;
   /** The `declarations` of the engine's own steps, see `declareSteps`. */

@@ -3,8 +3,7 @@ import type { Redis } from 'ioredis';
 import { wait } from '../service/backoff.ts';
 import type { Outage } from '../service/outage.ts';
 import { refusalOf } from './redis.ts';
-import type { Outcome } from './run.ts';
-import type { TaskData } from './task.ts';
+import { afterBullMq, type TaskData } from './task.ts';
 
 /** Additions to BullMQ's worker. */
 
@@ -13,8 +12,8 @@ export const retryDelayMs = 500;
 
 /** BullMQ leaves its marker after each task, and would need two more requests to learn that the queue is empty. */
 const unmark = `
-if redis.call('EXISTS', KEYS[1]) == 1 then return 0 end
-redis.call('DEL', KEYS[2])
+if redis.call('EXISTS', KEYS[1], KEYS[2]) > 0 then return 0 end
+redis.call('DEL', KEYS[3])
 return 1`;
 
 export interface WorkerContext {
@@ -26,12 +25,12 @@ export interface WorkerContext {
 }
 
 /** Backs off after Redis errors, and reports when Redis accepts writes again. */
-export class RetryingWorker extends Worker<TaskData, Outcome> {
+export class RetryingWorker extends Worker<TaskData, void> {
   readonly #around: WorkerContext;
 
   constructor(
     name: string,
-    process: (job: Job<TaskData, Outcome>) => Promise<Outcome>,
+    process: (job: Job<TaskData, void>) => Promise<void>,
     options: BullOptions,
     around: WorkerContext,
   ) {
@@ -40,7 +39,7 @@ export class RetryingWorker extends Worker<TaskData, Outcome> {
   }
 
   /** BullMQ would retry a rejection immediately, so it is reported as an empty queue. */
-  protected override async moveToActive(token: string, name?: string): Promise<Job<TaskData, Outcome>> {
+  protected override async moveToActive(token: string, name?: string): Promise<Job<TaskData, void>> {
     const { refused } = this.#around;
     try {
       const [job, isDrained] = await Promise.all([super.moveToActive(token, name), this.#unmark()]);
@@ -58,10 +57,17 @@ export class RetryingWorker extends Worker<TaskData, Outcome> {
 
   /** Whether the queue is empty. This only saves requests, so a failure returns false. */
   async #unmark(): Promise<boolean> {
-    // Queued after BullMQ's request, in the same socket write.
-    await new Promise((resolve) => process.nextTick(resolve));
+    await afterBullMq();
     const { redis } = this.#around;
-    return (await redis.eval(unmark, 2, this.toKey('wait'), this.toKey('marker')).catch(() => 0)) === 1;
+    const keys = ['wait', 'prioritized', 'marker'].map((name) => this.toKey(name));
+    return (await redis.eval(unmark, keys.length, ...keys).catch(() => 0)) === 1;
+  }
+
+  /** `close` knows only the runs of BullMQ's own slots, and a task cannot be completed after it. */
+  async closeAfter(otherRuns: Promise<unknown>): Promise<void> {
+    await this.pause(true);
+    await otherRuns;
+    await this.close();
   }
 
   /** Ends early on `close`. BullMQ passes no delay after a failed blocking wait. */

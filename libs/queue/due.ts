@@ -3,10 +3,11 @@ import type { Redis } from 'ioredis';
 import { messageOf } from '../errors/catalogue.ts';
 import { nextTickMs } from '../service/backoff.ts';
 import type { Log } from '../service/log.ts';
-import { textOf } from './health-polls.ts';
+import { orderFunctions, rankOf } from './order.ts';
+import { pollFunctions, textOf } from './poll-schedule.ts';
 import { dueAgainMs, keysOf, nowByRedis } from './redis.ts';
 import type { Outcome } from './run.ts';
-import { addTask, type TaskData, type TaskQueue } from './task.ts';
+import { addTask, type Producer, type TaskData } from './task.ts';
 
 /**
  * Requeue times, by Redis' clock. A key gets its task only when it is due, because BullMQ's delayed tasks cost more and
@@ -19,14 +20,27 @@ const askEveryMs = 5000;
 const stepMs = 100;
 const pageSize = 1000;
 
-/** Requires the lock, so that a delayed write cannot overwrite that of a later run. */
-const note = `${nowByRedis}
-if redis.call('GET', KEYS[4]) ~= ARGV[1] then return end
-if not ARGV[3] then return redis.call('ZREM', KEYS[1], ARGV[2]) end
-redis.call('ZADD', KEYS[1], nowMs + ARGV[3], ARGV[2])
-if not ARGV[4] then return end
-redis.call('HSET', KEYS[3], ARGV[2], ARGV[4])
-redis.call('ZADD', KEYS[2], nowMs + string.match(ARGV[4], '^%d+'), ARGV[2])`;
+/**
+ * Requires the lock, so that a delayed write cannot overwrite that of a later run. Returns whether a trigger has arrived during the
+ * run.
+ */
+const note = `${nowByRedis}${orderFunctions}${pollFunctions}
+local due, looks, notes, ranks, memos, triggers, lock = unpack(KEYS)
+local token, key, worker, againAfterMs, rank, memo, poll, firstPollMs = unpack(ARGV)
+if redis.call('GET', lock) ~= token then return 0 end
+if rank ~= '' then redis.call('HDEL', ranks, ofRun(key)) end
+if againAfterMs then
+  redis.call('ZADD', due, nowMs + againAfterMs, key)
+  if rank ~= '' then urge(ranks, key, tonumber(rank)) end
+  if memo ~= '' then redis.call('HSET', memos, key, nowMs .. ' ' .. memo) end
+else
+  redis.call('ZREM', due, key)
+end
+if poll then
+  redis.call('HSET', notes, key, poll)
+  schedulePoll(looks, key, worker, nowMs + firstPollMs)
+end
+return redis.call('EXISTS', triggers)`;
 
 /** Takes the due keys, and returns the time until the next. */
 const take = `${nowByRedis}
@@ -45,23 +59,17 @@ export async function ensureDue(redis: Redis, kube: string, key: string): Promis
 
 export interface Clock {
   /**
-   * Schedules the key's next run and its health polls. Without a time, only an event triggers it. Rejects on Redis
-   * errors.
+   * Schedules the key's next run and its health polls. Without a time, only an event triggers it. Resolves to
+   * whether one has done so already. Rejects on Redis errors.
    */
-  noteDue(running: Job<TaskData>, outcome: Outcome): Promise<void>;
+  noteDue(running: Job<TaskData>, outcome: Outcome): Promise<boolean>;
   ended: Promise<void>;
 }
 
 /** Queues a task for each due key until the signal is aborted. Workers compete for the keys. */
-export function startClock(options: {
-  redis: Redis;
-  queue: TaskQueue;
-  kube: string;
-  log: Log;
-  signal: AbortSignal;
-}): Clock {
-  const { redis, queue, kube, log, signal } = options;
-  const { due, looks, notes } = keysOf(kube);
+export function startClock(options: Producer & { worker: string; log: Log; signal: AbortSignal }): Clock {
+  const { redis, kube, worker, log, signal } = options;
+  const { due, looks, notes, ranks, memos, wokenBy, task } = keysOf(kube);
   const alarm = createAlarm(signal);
   const ringAfter = (delayMs: number) =>
     alarm.set(delayMs <= 0 ? 0 : delayMs + nextTickMs(stepMs, performance.now() + delayMs));
@@ -72,7 +80,7 @@ export function startClock(options: {
       alarm.set(nextTickMs(askEveryMs));
       try {
         const [nextMs, keys] = (await redis.eval(take, 1, due)) as [number, string[]];
-        await Promise.all(keys.map((key) => addTask(queue, key)));
+        await Promise.all(keys.map((key) => addTask(options, key)));
         ringAfter(nextMs);
       } catch (error) {
         // The worker logs Redis outages. The keys stay due.
@@ -84,10 +92,16 @@ export function startClock(options: {
 
   return {
     ended: run(),
-    async noteDue({ id, token = '', data }, { againAfterMs, look }) {
-      const when = againAfterMs === undefined ? [] : [againAfterMs, ...(look ? [textOf(look)] : [])];
-      await redis.eval(note, 4, due, looks, notes, queue.toKey(`${id}:lock`), token, data.key, ...when);
+    async noteDue({ id, token = '', data: { key } }, { againAfterMs, urgency, memo, look }) {
+      const keys = [due, looks, notes, ranks, memos, wokenBy(key), task(`${id}:lock`)];
+      const polls = look ? [textOf(look), Math.round(look.firstAfterMs ?? look.everyMs)] : [];
+      const next =
+        againAfterMs === undefined
+          ? []
+          : [againAfterMs, urgency ? rankOf(urgency) : '', JSON.stringify(memo) ?? '', ...polls];
+      const isTriggered = await redis.eval(note, keys.length, ...keys, token, key, worker, ...next);
       if (againAfterMs !== undefined) ringAfter(againAfterMs);
+      return isTriggered === 1;
     },
   };
 }

@@ -1,75 +1,37 @@
-import type { Redis } from 'ioredis';
 import { messageOf } from '../errors/catalogue.ts';
 import { nextTickMs, wait } from '../service/backoff.ts';
 import type { Log } from '../service/log.ts';
-import { keysOf, nowByRedis } from './redis.ts';
-import { addTask, type TaskQueue, type Trigger, triggerKey } from './task.ts';
+import type { Urgency } from './order.ts';
+import { askEveryMs, type Poller, takePolls } from './poll-schedule.ts';
+import { dueAgainMs } from './redis.ts';
+import { addTask, type Producer, type Trigger, triggerKey } from './task.ts';
 
-/**
- * Health polls between runs. A poll changes nothing, so it needs no task or lock, which would cost more than the poll.
- * It stays scheduled until the next run starts, so it survives a dying worker.
- */
-
-/** The interval, and a small JSON value that each poll receives. */
-export interface Poll {
-  everyMs: number;
-  note: unknown;
-}
+/** Health polls between runs. A poll changes nothing, so it needs no task or lock, which would cost more than the poll. */
 
 /** No change, a trigger, or `unknown`, which runs the key as if it were due. */
-export type PollResult = 'same' | Trigger | 'unknown';
+export type PollResult = 'same' | (Trigger & { urgency?: Urgency }) | 'unknown';
 
 export type PollHandler = (key: string, note: unknown, signal: AbortSignal) => Promise<PollResult>;
 
-/** The longest interval between checks for new polls. A first poll may be this late. */
-const askEveryMs = 2000;
-/** Larger batches would delay event handling. */
-const maxAtOnce = 10;
-/** The minimum polling interval. */
-const shortestMs = 100;
+/** Larger batches would delay event handling. They grow while polls are overdue, and the process still reacts within `slowMs`. */
+const batchSizes = { least: 10, most: 160, slowMs: 300 };
+/** So many times the worker's concurrency may run at once. After the loss of a node, hundreds of polls only wait for a timeout. */
+const pollsPerSlot = 10;
+const fullPauseMs = 50;
 
-/** The interval comes first, so that scripts need not parse the rest. */
-export const textOf = ({ everyMs, note }: Poll): string =>
-  `${Math.max(shortestMs, Math.round(everyMs))} ${JSON.stringify(note ?? null)}`;
+export interface PollingOptions extends Producer, Poller {
+  concurrency: number;
+  log: Log;
+  signal: AbortSignal;
+}
 
-/**
- * Takes a batch of polls, reschedules them, and returns the time until the next. Polls that are halfway due join the
- * batch, so that they share wake-ups from then on.
- */
-const take = `${nowByRedis}
-local first = redis.call('ZRANGE', KEYS[1], 0, ARGV[1] - 1, 'WITHSCORES')
-local taken = {}
-if #first > 0 and tonumber(first[2]) <= nowMs then
-  for at = 1, #first, 2 do
-    local key = first[at]
-    local everyMs, note = string.match(redis.call('HGET', KEYS[2], key) or '', '^(%d+) (.*)')
-    if not everyMs then everyMs, note = ARGV[2], 'null' end
-    if first[at + 1] - everyMs / 2 <= nowMs then
-      redis.call('ZADD', KEYS[1], nowMs + everyMs, key)
-      table.insert(taken, { key, note })
-    end
-  end
-  first = redis.call('ZRANGE', KEYS[1], 0, 0, 'WITHSCORES')
-end
-return { #first > 0 and first[2] - nowMs or tonumber(ARGV[2]), taken }`;
-
-/** Runs due polls until the signal is aborted. Workers compete for them. */
-export async function pollForever(
-  options: {
-    redis: Redis;
-    queue: TaskQueue;
-    kube: string;
-    concurrency: number;
-    log: Log;
-    signal: AbortSignal;
-  },
-  handler: PollHandler,
-): Promise<void> {
-  const { redis, queue, kube, concurrency, log, signal } = options;
-  const { looks, notes } = keysOf(kube);
+/** Runs due polls until the signal is aborted. */
+export async function pollForever(options: PollingOptions, handler: PollHandler): Promise<void> {
+  const { concurrency, log, signal } = options;
   /** Each has its own signal, because listeners on a long-lived signal are slow to be collected. */
   const running = new Map<string, { stop: AbortController; ended: Promise<void> }>();
-  const ends = () => [...running.values()].map(({ ended }) => ended);
+  /** While its task waits in a long queue, every poll of a key finds the same change. */
+  const reported = new Set<string>();
   signal.addEventListener('abort', () => {
     for (const { stop } of running.values()) stop.abort();
   });
@@ -82,25 +44,31 @@ export async function pollForever(
       if (own.aborted) return;
       log.warn({ key, reason: messageOf(error) }, 'a health poll failed; reconciling instead');
     }
-    if (looked === 'unknown') await addTask(queue, key);
-    else if (looked !== 'same') await triggerKey({ redis, queue, kube }, key, looked);
+    if (looked === 'unknown') await addTask(options, key);
+    else if (looked !== 'same') {
+      const { urgency, ...trigger } = looked;
+      const finding = `${key} ${urgency} ${note}`;
+      if (reported.has(finding)) return;
+      await triggerKey(options, key, trigger, urgency);
+      reported.add(finding);
+      setTimeout(() => reported.delete(finding), dueAgainMs).unref();
+    }
   }
   // The worker logs Redis outages. The next poll detects the same change.
   const putOff = (error: unknown) => log.debug({ reason: messageOf(error) }, 'a health poll was postponed');
 
+  let batchSize = batchSizes.least;
   while (!signal.aborted) {
     let delayMs = askEveryMs;
     try {
-      const answer = await redis.eval(
-        take,
-        2,
-        looks,
-        notes,
-        Math.min(maxAtOnce, concurrency - running.size),
-        askEveryMs,
-      );
-      const [nextMs, taken] = answer as [number, [key: string, note: string][]];
-      delayMs = nextMs;
+      const [askedMs, room] = [performance.now(), pollsPerSlot * concurrency - running.size];
+      // Also without room, because a worker that does not ask loses its polls.
+      const [nextMs, taken] = await takePolls(options, Math.min(batchSize, room));
+      delayMs = room > 0 ? nextMs : Math.max(nextMs, fullPauseMs);
+      const mayGrow = nextMs === 0 && performance.now() - askedMs < batchSizes.slowMs;
+      batchSize = mayGrow
+        ? Math.min(batchSizes.most, 2 * batchSize)
+        : Math.max(batchSizes.least, batchSize / 2);
       for (const [key, note] of taken) {
         if (signal.aborted || running.has(key)) continue;
         const stop = new AbortController();
@@ -112,7 +80,6 @@ export async function pollForever(
     }
     // Waking a millisecond early would cost another request.
     if (delayMs > 0) await wait(Math.min(delayMs + 2, nextTickMs(askEveryMs)), signal);
-    if (running.size >= concurrency) await Promise.race(ends());
   }
-  await Promise.all(ends());
+  await Promise.all([...running.values()].map(({ ended }) => ended));
 }

@@ -13,11 +13,16 @@ export interface Lock {
 export type RenewResult = 'renewed' | 'lost' | 'unknown';
 
 /**
- * Renews the lock every quarter of its duration, and aborts after three quarters without success. Redis expires it
+ * Renews the lock, by default every quarter of its duration, and aborts after three quarters without success. Redis expires it
  * after the full duration, counted from `takenAtMs` (`performance.now()`) at the earliest. So an aborted run has the
  * last quarter to stop. `renew` never rejects.
  */
-export function holdLock(durationMs: number, takenAtMs: number, renew: () => Promise<RenewResult>): Lock {
+export function holdLock(
+  durationMs: number,
+  takenAtMs: number,
+  renew: () => Promise<RenewResult>,
+  everyMs = durationMs / 4,
+): Lock {
   const controller = new AbortController();
   const trustedMs = 0.75 * durationMs;
   let sinceMs = takenAtMs;
@@ -43,7 +48,7 @@ export function holdLock(durationMs: number, takenAtMs: number, renew: () => Pro
   async function tend(): Promise<void> {
     abortIfLate();
     if (isStopped) return;
-    tendAfter(durationMs / 4);
+    tendAfter(everyMs);
     // Requests would pile up while Redis is down.
     if (isRenewing) return;
     isRenewing = true;
@@ -54,7 +59,7 @@ export function holdLock(durationMs: number, takenAtMs: number, renew: () => Pro
     else if (renewal === 'lost' && !isStopped) abort('the lock was lost');
   }
 
-  tendAfter(takenAtMs + durationMs / 4 - performance.now());
+  tendAfter(takenAtMs + everyMs - performance.now());
   return {
     signal: controller.signal,
     abort,

@@ -13,14 +13,32 @@ export const queuePrefix = 'quorate';
 
 /** Quorate's own Redis keys. Their content may be lost at any time. */
 export function keysOf(kube: string) {
+  const ofBullMq = `${queuePrefix}:${queueName(kube)}:`;
   return {
+    /** BullMQ's hash of a task. */
+    task: (id: string) => `${ofBullMq}${id}`,
+    /** BullMQ's ID of a cluster's waiting or running task. */
+    taskOf: (key: string) => `${ofBullMq}de:${key}`,
+    /** BullMQ's sorted set of waiting tasks, see order.ts. */
+    waiting: `${ofBullMq}prioritized`,
+    /** BullMQ's list of tasks that go before those: the ones of workers that have died. */
+    stalled: `${ofBullMq}wait`,
+    /** A hash: cluster key → the rank of its next task's urgency. Absent for routine work. */
+    ranks: `quorate-ranks:${kube}`,
+    /** The count of starts since the queue was empty. With `:RANK`, a hash: namespace → the score of its last task. */
+    rounds: `quorate-rounds:${kube}`,
+    /** A hash: cluster key → when its last run ended, and the memo that it left. */
+    memos: `quorate-memos:${kube}`,
     /** A hash: cluster key → consecutive failures. */
     failures: `quorate-failures:${kube}`,
     /** A list: the triggers since the last run started, newest last. */
     wokenBy: (key: string) => `quorate-woken:${kube}:${key}`,
     /** A sorted set: cluster keys by their next run. Includes waiting and running ones. */
     due: `quorate-due:${kube}`,
-    /** A sorted set: cluster keys by their next health poll. */
+    /**
+     * A sorted set: cluster keys by their next health poll, while no worker has it. With `:of:WORKER`, the same for one worker. With
+     * `:owners`, a hash: cluster key → worker. With `:workers`, a sorted set: workers by when they will next ask for polls.
+     */
     looks: `quorate-looks:${kube}`,
     /** A hash: cluster key → poll interval and baseline. */
     notes: `quorate-notes:${kube}`,

@@ -2,7 +2,9 @@ import type { ServerAccess } from '../service/access.ts';
 import type { Log } from '../service/log.ts';
 import { type Beginning, type Begun, beginAttempt, endAttempt } from './attempts.ts';
 import { ensureDue } from './due.ts';
+import { type Backlog, backlogOf, type Urgency } from './order.ts';
 import { type JobRun, takeTurn } from './periodic-job.ts';
+import { latestPollMs } from './poll-schedule.ts';
 import { answered, keysOf, lateMs, openRedis } from './redis.ts';
 import { openQueue, type Trigger, triggerKey } from './task.ts';
 
@@ -11,7 +13,7 @@ import { openQueue, type Trigger, triggerKey } from './task.ts';
  */
 export interface Tasks {
   /** Guarantees a run that starts after this call. A running key runs once more, and a delayed one runs now. */
-  wake(key: string, wake: Trigger): Promise<void>;
+  wake(key: string, wake: Trigger, urgency?: Urgency): Promise<void>;
   /** An unscheduled key runs within 5 s. Others are unchanged. */
   ensure(key: string): Promise<void>;
   /** Runs a periodic job if it is due, see `takeTurn`. */
@@ -23,7 +25,8 @@ export interface Tasks {
   /** As last known. */
   connected(): boolean;
   counts(): Promise<{ waiting: number; running: number; delayed: number }>;
-  /** How long the next task or poll has waited for a worker. 0 if none is waiting. */
+  backlog(): Promise<Backlog & { latestPollMs: number }>;
+  /** How long the oldest task or poll has waited for a worker. 0 if none is waiting. */
   longestWaitMs(): Promise<number>;
   close(): Promise<void>;
 }
@@ -53,10 +56,17 @@ export function connectTasks(
   );
   const queue = openQueue(redis, kube, log);
   const keys = keysOf(kube);
+  const backlog: Tasks['backlog'] = async () => {
+    await tried;
+    const [found, lateByMs] = await answered(
+      Promise.all([backlogOf(redis, kube), latestPollMs(redis, kube)]),
+    );
+    return { ...found, latestPollMs: lateByMs };
+  };
   return {
-    async wake(key, wake) {
+    async wake(key, wake, urgency) {
       await tried;
-      await answered(triggerKey({ redis, queue, kube }, key, wake));
+      await answered(triggerKey({ redis, queue, kube }, key, wake, urgency));
     },
     async ensure(key) {
       await tried;
@@ -77,15 +87,16 @@ export function connectTasks(
     connected: () => redis.status === 'ready',
     async counts() {
       await tried;
-      const asked = Promise.all([queue.getJobCounts('wait', 'active'), redis.zcard(keys.due)]);
-      const [{ wait: waiting = 0, active: running = 0 }, due] = await answered(asked);
+      const asked = Promise.all([queue.getJobCounts('wait', 'prioritized', 'active'), redis.zcard(keys.due)]);
+      const [{ wait = 0, prioritized = 0, active: running = 0 }, due] = await answered(asked);
+      const waiting = wait + prioritized;
       return { waiting, running, delayed: Math.max(0, due - waiting - running) };
     },
+    backlog,
     async longestWaitMs() {
       await tried;
-      const late = [keys.due, keys.looks].map((set) => lateMs(redis, set));
-      const [[next], ...lates] = await answered(Promise.all([queue.getJobs(['wait'], 0, 0, true), ...late]));
-      return Math.max(next ? Date.now() - next.timestamp : 0, ...lates);
+      const [found, overdueMs] = await Promise.all([backlog(), answered(lateMs(redis, keys.due))]);
+      return Math.max(found.oldestMs, found.latestPollMs, overdueMs);
     },
     async close() {
       await queue.close();

@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import { type Job, WaitingError } from 'bullmq';
 import type { Redis } from 'ioredis';
 import { messageOf } from '../errors/catalogue.ts';
@@ -9,13 +10,16 @@ import { RetryingWorker, reportRefusal, retryDelayMs } from './bull-worker.ts';
 import { startClock } from './due.ts';
 import { type PollHandler, pollForever } from './health-polls.ts';
 import { holdLock, type Lock, type RenewResult } from './lock.ts';
+import { isWaiting, placeTask } from './order.ts';
+import { polledCount, sharePolls } from './poll-schedule.ts';
 import { openRedis, queueName, queuePrefix, refusalOf } from './redis.ts';
-import { type Outcome, runTask, type TaskHandler } from './run.ts';
+import { runTask, type TaskHandler } from './run.ts';
+import { manageSlots } from './slots.ts';
 import { addTask, openQueue, type TaskData } from './task.ts';
 
 export interface WorkerOptions extends ServerAccess {
   kube: string;
-  /** The limit on concurrent runs, and separately on polls. */
+  /** The limit on concurrent runs, and separately on polls. Repairs and polls can exceed it, see slots.ts and health-polls.ts. */
   concurrency: number;
   /** Without it, every poll becomes a run. */
   look?: PollHandler;
@@ -34,6 +38,10 @@ export interface WorkerOptions extends ServerAccess {
 export interface QueueWorker {
   /** Runs that were aborted because their lock was lost or may have expired. */
   cutOffCount(): number;
+  runningCount(): number;
+  startedCount(): number;
+  /** The keys that this worker polls. Rejects on Redis errors. */
+  polledCount(): Promise<number>;
   close(): Promise<void>;
 }
 
@@ -66,13 +74,17 @@ export function startWorker(options: WorkerOptions, handler: TaskHandler): Queue
     return copy;
   };
   const queue = openQueue(redis, kube, log);
+  const own = { redis, queue, kube, worker: randomUUID(), silenceMs: lockDurationMs / 2 };
   /** The locks of the running tasks. */
   const locks = new Set<Lock>();
   /** The end of the last run of each key in this process. */
   const runs = new Map<string, Promise<void>>();
   const runsEnded = () => Promise.all(runs.values());
-  const requests = new Set<Promise<void>>();
+  const requests = new Set<Promise<unknown>>();
+  /** By task: whether its key was triggered during its run. */
+  const triggered = new WeakMap<object, Promise<boolean>>();
   let cutOff = 0;
+  let started = 0;
   const stop = new AbortController();
 
   /** A Redis data loss or an API outage fails all current runs at once. */
@@ -83,16 +95,16 @@ export function startWorker(options: WorkerOptions, handler: TaskHandler): Queue
     sparing[refused.active ? 'debug' : 'warn']({ key, reason: messageOf(error) }, message);
   };
 
-  const clock = startClock({ redis, queue, kube, log, signal: stop.signal });
+  const clock = startClock({ ...own, log, signal: stop.signal });
   /** Tracks a requeue, so that `close` waits for it. */
-  const request = (key: string, asked: Promise<void>) => {
-    const answered: Promise<void> = asked
+  const request = (key: string, asked: Promise<unknown>) => {
+    const answered: Promise<unknown> = asked
       .catch((error) => warn(error, key, 'a requeue was lost, and is recovered within 10 s'))
       .finally(() => requests.delete(answered));
     requests.add(answered);
   };
 
-  async function renew({ id = '', token = '' }: Job<TaskData, Outcome>): Promise<RenewResult> {
+  async function renew({ id = '', token = '' }: Job<TaskData>): Promise<RenewResult> {
     try {
       const lost = await worker.extendJobLocks([id], [token], lockDurationMs);
       return lost.length === 0 ? 'renewed' : 'lost';
@@ -109,24 +121,30 @@ export function startWorker(options: WorkerOptions, handler: TaskHandler): Queue
     sparing[ofConnection ? 'debug' : 'warn']({ reason: messageOf(error) }, 'queue error');
   }
 
-  const process = async (job: Job<TaskData, Outcome>): Promise<Outcome> => {
+  const process = async (job: Job<TaskData>): Promise<void> => {
     const { key } = job.data;
     const lock = holdLock(lockDurationMs, takenAtMs(job), () => renew(job));
     locks.add(lock);
+    started++;
+    slots.onRunStarted();
     // After Redis lost its locks, a key may be handed out while it still runs here.
     const before = runs.get(key);
     const { promise: ended, resolve: end } = Promise.withResolvers<void>();
     runs.set(key, ended);
     try {
       await before;
-      const outcome = await runTask({ redis, kube, log: sparing, random }, job.data, lock, (task, signal) => {
+      const outcome = await runTask({ redis, kube, log: sparing, random }, job.data, lock, (...given) => {
         // Taking a task is a write, so Redis accepts writes again.
         refused.end();
-        return handler(task, signal);
+        return handler(...given);
       });
       // Not awaited, so that it shares a socket write with the task's completion.
-      request(key, clock.noteDue(job, outcome));
-      return outcome;
+      const noted = clock.noteDue(job, outcome);
+      triggered.set(
+        job,
+        noted.catch(() => false),
+      );
+      request(key, noted);
     } catch (error) {
       warn(error, key, 'a run was aborted; the key runs again');
       // A full Redis would let BullMQ remove this task, but not store the next. So the task stays until its lock
@@ -138,6 +156,7 @@ export function startWorker(options: WorkerOptions, handler: TaskHandler): Queue
       end();
       lock.stop();
       locks.delete(lock);
+      slots.onRunEnded();
       if (runs.get(key) === ended) runs.delete(key);
     }
   };
@@ -163,32 +182,55 @@ export function startWorker(options: WorkerOptions, handler: TaskHandler): Queue
     { refused, stopping: stop.signal, redis },
   );
 
+  const slots = manageSlots({
+    worker,
+    runCount: () => locks.size,
+    isWaiting: (urgency) => isWaiting(redis, kube, urgency),
+    onError: tellError,
+    signal: stop.signal,
+  });
+
+  // BullMQ has only now added the task of a trigger that arrived during the run.
+  worker.on('completed', (job) => {
+    const { key } = job.data;
+    const placing = triggered.get(job)?.then((isSo) => isSo && placeTask(redis, kube, key));
+    if (placing !== undefined) request(key, placing);
+  });
   worker.on('failed', (job) => {
-    if (job !== undefined) request(job.data.key, addTask(queue, job.data.key));
+    if (job !== undefined) request(job.data.key, addTask(own, job.data.key));
   });
   worker.on('error', tellError);
   worker.run().catch((error) => log.error({ reason: messageOf(error) }, 'the queue worker ended'));
-  const looking = pollForever({ redis, queue, kube, concurrency, log: sparing, signal: stop.signal }, look);
+  const looking = pollForever({ ...own, concurrency, log: sparing, signal: stop.signal }, look);
 
   return {
     cutOffCount: () => cutOff,
+    runningCount: () => locks.size,
+    startedCount: () => started,
+    polledCount: () => polledCount(own),
     async close() {
       stop.abort();
-      // Takes no more tasks from here on.
-      const closed = worker.close().then(() => Promise.all(requests));
+      // If this fails, the others take the polls once this worker has been silent.
+      const handOverPolls = () => sharePolls(own).catch(tellError);
+      const handedOver = looking.then(handOverPolls);
+      // Takes no more tasks from here on. The last runs leave polls too.
+      const closed = worker
+        .closeAfter(slots.ended())
+        .then(() => Promise.all(requests))
+        .then(handOverPolls);
       if (!(await endsWithin(runsEnded(), closeTimeoutMs))) {
         for (const lock of locks) lock.abort('the worker is closing');
         await endsWithin(runsEnded(), abortGraceMs);
       }
       // After the timeout, the locks expire and another worker takes the tasks.
-      await endsWithin(Promise.all([closed, clock.ended, looking]), confirmTimeoutMs);
+      await endsWithin(Promise.all([closed, clock.ended, handedOver]), confirmTimeoutMs);
       for (const connection of [redis, ...copies]) connection.disconnect();
     },
   };
 }
 
 /** When the lock was requested, by `performance.now()`. */
-function takenAtMs(job: Job<TaskData, Outcome>): number {
+function takenAtMs(job: Job<TaskData>): number {
   return performance.now() - Math.max(0, Date.now() - (job.processedOn ?? Date.now()));
 }
 

@@ -118,6 +118,8 @@ export interface Poll<Facts = unknown> {
    * often.
    */
   critical?(facts: Facts): string[];
+  /** The addresses of the critical members that have answered, by name. Without `answers`, only their silence is looked for. */
+  watched?(facts: Facts): Record<string, string>;
   /** Whether the members must be asked every few seconds even without `answers`. Reconciles then do that. */
   mustAskAgain?(facts: Facts): boolean;
   /** Whether the facts depend on an unwatched object that users edit, e.g. a Secret. If so, reconciles reread it. */

@@ -118,5 +118,5 @@ test('a step that never settles is abandoned, and can write nothing afterwards',
 test('a poll that never settles leads to a reconcile', async (t) => {
   const engine = engineWith({ look: { answers: () => ({}), ask: hanging(t, limits.pollMs) } });
   const baseline = { members: { 'one-0': { address: 'one-0', said: digest('well') } } };
-  assert.deepEqual(await changedSince(engine, baseline, signal), ['one-0']);
+  assert.partialDeepStrictEqual(await changedSince(engine, baseline, signal), [{ name: 'one-0' }]);
 });

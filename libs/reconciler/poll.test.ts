@@ -43,5 +43,8 @@ test('a poll names the members whose status changed, or that do not respond', as
   assert.deepEqual(await changedSince(engine, baseline, signal), []);
   says.set('at b', 'leads');
   says.delete('at c');
-  assert.deepEqual(await changedSince(engine, baseline, signal), ['b', 'c']);
+  assert.deepEqual(await changedSince(engine, baseline, signal), [
+    { name: 'b', isSilent: false },
+    { name: 'c', isSilent: false },
+  ]);
 });

@@ -1,3 +1,4 @@
+import { messageOf } from '../errors/catalogue.ts';
 import type { Engine } from './contract.ts';
 import type { Decision } from './decision.ts';
 import { digest } from './digest.ts';
@@ -12,8 +13,8 @@ import { replay } from './replay.ts';
 
 /** The baseline of a health poll: a few hundred bytes of JSON that may be lost at any time. */
 export interface PollBaseline {
-  /** Each member's address and a digest of its answer, by name. */
-  members: Record<string, { address: string; said: string }>;
+  /** Each member's address and a digest of its answer, by name. Without one, only silence is a change. */
+  members: Record<string, { address: string; said?: string | undefined }>;
   /** Members that are polled more often. */
   critical?: string[] | undefined;
 }
@@ -49,25 +50,46 @@ export function answersOf({ look }: Engine, { facts }: Decision): PollBaseline |
   return { members: Object.fromEntries(members), ...(critical.length > 0 && { critical }) };
 }
 
-/**
- * Polls all members in parallel, and returns the sorted names of those that changed. Throws the signal's reason on
- * abort.
- */
+/** Only whether the critical members still answer, for a cluster that is too busy for `answersOf`. Pure. */
+export function watchOf({ look }: Engine, { facts }: Decision): PollBaseline | undefined {
+  const watched = Object.entries((facts && look?.watched?.(facts)) ?? {});
+  if (watched.length === 0) return undefined;
+  const members = watched.map(([name, address]) => [name, { address }] as const);
+  return { members: Object.fromEntries(members), critical: watched.map(([name]) => name) };
+}
+
+export interface ChangedMember {
+  name: string;
+  /** It has failed to answer, as after the loss of its process or its node. A refused login is an answer. */
+  isSilent: boolean;
+}
+
+/** A failure that took this long was a timeout. */
+const timeoutMs = 900;
+
+function isSilence(answer: unknown, tookMs: number): boolean {
+  if (Object(answer).ok === true) return false;
+  return tookMs >= timeoutMs || /E(HOST|NET)UNREACH|ECONNREFUSED/.test(JSON.stringify(answer) ?? '');
+}
+
+/** Polls all members in parallel, and returns those that changed, sorted by name. Throws the signal's reason on abort. */
 export async function changedSince(
-  engine: Engine,
+  { look }: Engine,
   baseline: PollBaseline,
   signal: AbortSignal,
-): Promise<string[]> {
-  const { look } = engine;
-  const changed = Object.entries(baseline.members).map(async ([name, { address, said }]) => {
-    try {
-      return look && digest(await runPoll(look, address, signal)) === said ? [] : [name];
-    } catch {
-      // The reconcile finds and records the cause.
-      return [name];
-    }
+): Promise<ChangedMember[]> {
+  const startedMs = performance.now();
+  const changes = Object.entries(baseline.members).map(async ([name, { address, said }]) => {
+    if (!look) return [{ name, isSilent: false }];
+    // The reconcile finds and records the cause.
+    const answer = await runPoll(look, address, signal).catch((error: unknown) => ({
+      failed: messageOf(error),
+    }));
+    if (digest(answer) === said) return [];
+    const isSilent = isSilence(answer, performance.now() - startedMs);
+    return said === undefined && !isSilent ? [] : [{ name, isSilent }];
   });
-  const names = (await Promise.all(changed)).flat().sort();
+  const changed = (await Promise.all(changes)).flat().sort((a, b) => (a.name < b.name ? -1 : 1));
   signal.throwIfAborted();
-  return names;
+  return changed;
 }

@@ -111,7 +111,8 @@ async function attemptReconcile(options: ReconcileOptions, acceptancesLeft: numb
     const stored = read && currentObject(read);
     const planFor = async (resource: KubeObject | undefined) => {
       const facts = await runObserve(engine, { key, kube, resource, signal });
-      decision.facts = recorded(facts);
+      // They are plain JSON already.
+      decision.facts = redact(facts, options.digestKey);
       decision.nowMs = now();
       decision.durationMs.observe = decision.nowMs - startedMs;
       checkHeld(signal);

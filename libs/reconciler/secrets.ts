@@ -57,11 +57,13 @@ export function secretsIn(json: unknown): string[] {
 type Replace = (secret: string) => string;
 
 function replaceSecrets(json: unknown, replace: Replace): unknown {
-  const isSecret = (json as { kind?: unknown } | null)?.kind === 'Secret';
+  if (typeof json !== 'object' || json === null) return json;
+  const isSecret = (json as { kind?: unknown }).kind === 'Secret';
   return mapFields(json, (value, field) => {
     if (specCopies.includes(field)) return undefined;
     if (isSecret && (field === 'data' || field === 'stringData')) return replaceAll(value, replace);
-    if (!/^env$|Env$/.test(field) || typeof value !== 'object') return replaceSecrets(value, replace);
+    if (typeof value !== 'object' || (field !== 'env' && !field.endsWith('Env')))
+      return replaceSecrets(value, replace);
     // A map is invalid here, but no schema keeps it out of a Preset's values.
     return Array.isArray(value)
       ? value.map((variable) => replaceInVariable(variable, replace))
@@ -88,6 +90,12 @@ function replaceAll(json: unknown, replace: Replace): unknown {
 function mapFields(json: unknown, map: (value: unknown, field: string) => unknown): unknown {
   if (Array.isArray(json)) return json.map((value) => map(value, ''));
   if (typeof json !== 'object' || json === null) return json;
-  const fields = Object.entries(json).map(([field, value]) => [field, map(value, field)]);
-  return Object.fromEntries(fields.filter(([, value]) => value !== undefined));
+  // The spread defines every field, also one that is named `__proto__`.
+  const copy: Record<string, unknown> = { ...json };
+  for (const field of Object.keys(copy)) {
+    const value = map(copy[field], field);
+    if (value === undefined) delete copy[field];
+    else copy[field] = value;
+  }
+  return copy;
 }

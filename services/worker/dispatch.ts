@@ -5,6 +5,7 @@ import type { Tasks } from '../../libs/queue/tasks.ts';
 import type { Engine } from '../../libs/reconciler/contract.ts';
 import type { Log } from '../../libs/service/log.ts';
 import { type Tracing, traced } from '../../libs/service/tracing.ts';
+import { urgencyOfEvent } from './urgency.ts';
 
 /**
  * Queues a task for every event. An event is acknowledged once its task is stored, so it stays on the bus while Redis
@@ -29,7 +30,7 @@ export async function dispatch(options: {
     const key = formatKey({ engine: parts.engine, namespace: parts.namespace, name: parts.cluster });
     const attributes = { 'quorate.kube': kube, 'quorate.key': key, 'quorate.engine': parts.engine };
     await traced(tracing, 'dispatch', { parent: event.traceparent, attributes }, (traceparent) =>
-      tasks.wake(key, { eventId: event.id, traceparent }),
+      tasks.wake(key, { eventId: event.id, traceparent }, urgencyOfEvent(event)),
     );
     stored(event);
   });

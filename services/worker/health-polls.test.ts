@@ -20,6 +20,11 @@ const later = ({ look }: Ending, by = engine) => {
   return looks.look(by, JSON.parse(JSON.stringify(look?.note)), signal);
 };
 
+const timesOf = ({ requeueAfterMs, look }: Ending) => ({
+  reconcile: requeueAfterMs,
+  firstPoll: look?.firstAfterMs,
+});
+
 const resting = () => looks.after(engine, reconcile({ members: steady }));
 
 beforeEach(() => {
@@ -29,13 +34,11 @@ beforeEach(() => {
 });
 
 describe('looks', () => {
-  test('follow a reconcile in steady state, until the next reconcile is due', async () => {
+  test('follow a reconcile in steady state, until the next reconcile begins', async () => {
     const ending = resting();
     assert.equal(ending.requeueAfterMs, 0.75 * periodMs);
-    let count = 0;
-    while ((await later(ending)) === 'same') count++;
-    assert.equal(state.nowMs, 0.75 * periodMs);
-    assert.equal(count, state.nowMs / 10_000 - 1);
+    // That one may wait in a long queue.
+    while (state.nowMs < periodMs) assert.equal(await later(ending), 'same');
     assert.deepEqual([...new Set(state.counted)], ['test same']);
   });
 
@@ -59,8 +62,8 @@ describe('looks', () => {
   test('begin within two seconds of a change where a primary is watched', () => {
     const watching = { ...engine, look: { ...engine.look, critical: () => ['a'] } } as typeof engine;
     const triggered = { ...reconcile({ members: steady }), wokenBy: ['an event'] };
-    assert.deepEqual(looks.after(watching, triggered), { requeueAfterMs: 2000 });
-    assert.deepEqual(looks.after(engine, triggered), { requeueAfterMs: 10_000 });
+    assert.deepEqual(timesOf(looks.after(watching, triggered)), { reconcile: 2000, firstPoll: 3000 });
+    assert.deepEqual(timesOf(looks.after(engine, triggered)), { reconcile: 10_000, firstPoll: 11_000 });
   });
 
   test('query an idle cluster even if its plan has no requeue', () => {
@@ -68,14 +71,12 @@ describe('looks', () => {
     const patient = { ...engine, plan: () => plan };
     const decision = reconcile({ members: steady }, { plan });
     assert.equal(looks.after(patient, decision).look?.everyMs, 10_000);
-    assert.deepEqual(looks.after(patient, { ...decision, wokenBy: ['an event'] }), {
-      requeueAfterMs: 10_000,
-    });
+    assert.equal(looks.after(patient, { ...decision, wokenBy: ['an event'] }).requeueAfterMs, 10_000);
   });
 
   test('name the changed members in the trigger', async () => {
     says.set('at b', 'leads');
-    assert.deepEqual(await later(resting()), { eventId: 'look/b' });
+    assert.deepEqual(await later(resting()), { eventId: 'look/b', urgency: 'change' });
     assert.deepEqual(state.counted, ['test changed']);
   });
 
@@ -93,9 +94,19 @@ describe('looks', () => {
     assert.equal(await later(ending), 'unknown');
   });
 
-  test('do not follow a reconcile that leaves work to do', () => {
+  test('follow a reconcile that leaves work to do only if the next one is late', () => {
     const decision = reconcile({ members: steady, dueAtMs: 60_000 });
-    assert.deepEqual(looks.after(engine, decision), { requeueAfterMs: 10_000 });
+    assert.deepEqual(timesOf(looks.after(engine, decision)), { reconcile: 10_000, firstPoll: 11_000 });
+  });
+
+  test('look only for the silence of the primary while the other members are busy', async () => {
+    const watched = () => ({ a: 'at a' });
+    const watching = { ...engine, look: { ...engine.look, watched } } as typeof engine;
+    const ending = looks.after(watching, reconcile({ members: steady, hidden: true }));
+    says.set('at a', 'leads, and has lost a replica');
+    assert.equal(await later(ending), 'same');
+    says.set('at a', 'connect EHOSTUNREACH');
+    assert.deepEqual(await later(ending), { eventId: 'look/a', urgency: 'failover' });
   });
 
   test('come between the reconciles of such a cluster, if they are more frequent', async () => {
@@ -104,7 +115,7 @@ describe('looks', () => {
     assert.deepEqual([ending.requeueAfterMs, ending.look?.everyMs], [10_000, 2000]);
     assert.equal(await later(ending), 'same');
     says.set('at a', 'gone');
-    assert.deepEqual(await later(ending), { eventId: 'look/a' });
+    assert.deepEqual(await later(ending), { eventId: 'look/a', urgency: 'change' });
   });
 
   test('schedule a reconcile for the next due action', () => {

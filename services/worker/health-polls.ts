@@ -4,15 +4,22 @@ import type { PollResult } from '../../libs/queue/health-polls.ts';
 import type { Ending } from '../../libs/queue/run.ts';
 import type { Engine } from '../../libs/reconciler/contract.ts';
 import type { Decision } from '../../libs/reconciler/decision.ts';
-import { answersOf, baselineOf, changedSince, type PollBaseline } from '../../libs/reconciler/poll.ts';
+import {
+  answersOf,
+  baselineOf,
+  changedSince,
+  type PollBaseline,
+  watchOf,
+} from '../../libs/reconciler/poll.ts';
 import { version } from '../../libs/service/version.ts';
+import { urgencyOfPoll } from './urgency.ts';
 
 /** The baseline that a reconcile leaves for health polls. */
 const noteSchema = z.object({
   /** The Quorate version. Another version may decide differently, so it reconciles first. */
   by: z.string(),
   sight: z.object({
-    members: z.record(z.string(), z.object({ address: z.string(), said: z.string() })),
+    members: z.record(z.string(), z.object({ address: z.string(), said: z.string().optional() })),
     critical: z.array(z.string()).optional(),
   }) satisfies z.ZodType<PollBaseline>,
   /** When the next full reconcile is due. */
@@ -26,6 +33,9 @@ export const longestMs = 10_000;
 
 /** The polling interval of critical members. */
 export const criticalMs = 2000;
+
+/** A reconcile that has not begun this long after its time is late. */
+const lateMs = 1000;
 
 /** Polls are stateless, so the clock selects those that query all members. The window allows for a late one. */
 function dueIn({ members, critical }: PollBaseline, nowMs: number): PollBaseline {
@@ -88,18 +98,22 @@ export function createPolls(options: {
     async look(engine, given, signal, key) {
       const { data: note } = noteSchema.safeParse(given);
       if (note?.by !== byline(engine)) return 'unknown';
-      const leftMs = note.passAtMs - now();
-      // More than a period remains if a clock was set back, or the period was shortened.
-      if (leftMs <= 0 || leftMs > periodMs) return 'unknown';
+      // More than a period remains if a clock was set back, or the period was shortened. Polls go on while the reconcile is
+      // overdue, because its task may wait in a long queue.
+      if (note.passAtMs - now() > periodMs) return 'unknown';
       const startedMs = now();
       const due = dueIn(note.sight, startedMs);
       const changed = await changedSince(engine, due, signal);
       if (key !== undefined && changed.length === 0) {
-        const times = Object.keys(due.members).map((name) => [name, startedMs] as const);
+        const times = Object.entries(due.members).flatMap(([name, { said }]) =>
+          said ? [[name, startedMs] as const] : [],
+        );
         unchangedAtMs.set(key, { ...unchangedAtMs.get(key), ...Object.fromEntries(times) });
       }
       count(engine.name, changed.length === 0 ? 'same' : 'changed');
-      return changed.length === 0 ? 'same' : { eventId: `look/${changed.join(',')}` };
+      if (changed.length === 0) return 'same';
+      const names = changed.map(({ name }) => name);
+      return { eventId: `look/${names.join(',')}`, urgency: urgencyOfPoll(changed, note.sight) };
     },
     after(engine, decision) {
       // A held plan needs no requeue, because its approval is an event.
@@ -118,9 +132,15 @@ export function createPolls(options: {
         if (!Number.isFinite(dueMs)) return {};
         // After a fault the status ages for a while, and the next fault must be noticed no later than the first.
         const answers = decision.plan?.steps.length === 0 ? answersOf(engine, decision) : undefined;
-        if (!answers || intervalOf(answers) >= Math.min(dueMs, longestMs)) return { requeueAfterMs: dueMs };
-        const note = noteOf(engine, answers, now() + dueMs);
-        return { requeueAfterMs: dueMs, look: { everyMs: intervalOf(answers), note } };
+        const polled = answers ?? watchOf(engine, decision);
+        if (!polled || Object.keys(polled.members).length === 0) return { requeueAfterMs: dueMs };
+        const look = { everyMs: intervalOf(polled), note: noteOf(engine, polled, now() + dueMs) };
+        // Otherwise the polls only stand in for a reconcile that is late.
+        const comeBetween = look.everyMs < Math.min(dueMs, longestMs);
+        return {
+          requeueAfterMs: dueMs,
+          look: comeBetween ? look : { ...look, firstAfterMs: Math.max(look.everyMs, dueMs + lateMs) },
+        };
       }
       const restMs = Math.min(periodMs, untilRereadMs(engine, decision));
       // Jitter, for clusters that were triggered together.

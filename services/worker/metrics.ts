@@ -70,7 +70,7 @@ export function workerMetrics(
   new Gauge({
     name: 'quorate_task_age_seconds',
     help:
-      'How long the next task or health poll has waited for a worker, by kube. 0 if none is waiting. Every ' +
+      'How long the oldest task or health poll has waited for a worker, by kube. 0 if none is waiting. Every ' +
       'worker reports the same value',
     labelNames: ['kube'],
     registers,

@@ -7,12 +7,14 @@ import type { TaskHandler } from '../../libs/queue/run.ts';
 import type { Attempt } from '../../libs/reconciler/attempts.ts';
 import type { Engine } from '../../libs/reconciler/contract.ts';
 import type { Decision } from '../../libs/reconciler/decision.ts';
-import { runReconcile } from '../../libs/reconciler/reconcile.ts';
+import { type ReconcileOptions, runReconcile } from '../../libs/reconciler/reconcile.ts';
 import type { Scope } from '../../libs/reconciler/scope.ts';
+import { resumeTimers, withTimers } from '../../libs/reconciler/timers.ts';
 import type { Log } from '../../libs/service/log.ts';
 import type { Tracing } from '../../libs/service/tracing.ts';
 import { criticalMs, longestMs, type Polls } from './health-polls.ts';
 import { startReconcileSpan } from './spans.ts';
+import { urgencyAfter } from './urgency.ts';
 
 /** The requeue delay after a late record. */
 const unrecordedMs = 10_000;
@@ -34,7 +36,7 @@ export function reconcile(options: {
   log: Log;
 }): TaskHandler {
   const { kube, engines, record, worker, digestKey, tracing, scope, looks, attempt, log } = options;
-  return async (task, signal) => {
+  return async (task, signal, leave) => {
     const key = parseKey(task.key);
     const engine = engines.find(({ name }) => name === key?.engine);
     if (!key || !engine) {
@@ -48,7 +50,8 @@ export function reconcile(options: {
     const [parent, ...links] = task.wokenBy.flatMap(({ traceparent }) => traceparent ?? []).reverse();
     const span = startReconcileSpan(tracing, { parent, links, startMs: Date.now() });
     const { traceId, spanId, sampled } = span.context;
-    const decision = await runReconcile({
+    const timers = resumeTimers(task.memo);
+    const reconciling: ReconcileOptions = {
       engine,
       kube,
       key,
@@ -63,9 +66,11 @@ export function reconcile(options: {
       now: Date.now,
       signal,
       attempt: (what, work, id) => attempt(what, work, `${task.key} ${id}`),
-    });
+    };
+    const decision = await withTimers(timers, () => runReconcile(reconciling));
     span.end(decision, Date.now());
     const isRecorded = await record(key, { ...decision, ...looks.takeTimes(task.key) }, signal);
+    leave({ urgency: urgencyAfter(decision), memo: timers.running() });
     const { plan, error } = decision;
     const fields = { key: task.key, decision: decision.id, traceId: decision.traceId };
     if (error?.code === 'WORKER_CRASHED' && plan) {

@@ -44,7 +44,7 @@ export async function resync(options: {
     (await Promise.all((kube.namespaces ?? [undefined]).map((each) => listIn(each, type, labels)))).flat();
   const wake = async (turn: JobRun) => {
     for (const { key, version } of await clustersOf(engines, listing)) {
-      if (turn === 'first') await tasks.wake(key, { eventId: `resync/${version}` });
+      if (turn === 'first') await tasks.wake(key, { eventId: `resync/${version}` }, 'routine');
       else await tasks.ensure(key);
     }
   };

@@ -21,6 +21,7 @@ import { workerMetrics } from './metrics.ts';
 import { openOutbox } from './outbox.ts';
 import { findOwnImage } from './own-image.ts';
 import { pollHandler, reconcile } from './reconcile.ts';
+import { reporter } from './report.ts';
 import { resync } from './resync.ts';
 import type { workerSettings } from './settings.ts';
 import { sampleUsage, usageMetrics } from './usage.ts';
@@ -101,14 +102,16 @@ export function workerService(engines: Engine[], term?: Term): Service<typeof wo
             stalledIntervalMs: Math.round(lockMs / 2),
             closeTimeoutMs: finishReconcileMs,
           },
-          (task, lock) =>
-            health.work(`the reconcile of ${kube.id}: ${task.key}`, () =>
-              pass(task, term ? AbortSignal.any([lock, term.lock.signal]) : lock),
+          (task, lock, leave) =>
+            health.work(`the reconcile of ${kube.id}: ${task.key}`, async () =>
+              pass(task, (await term?.permit(lock)) ?? lock, leave),
             ),
         ),
         (each) => each.close(),
       );
       counts.cutOff(worker.cutOffCount);
+      const own = { name: instance, concurrency: config.QUORATE_CONCURRENCY };
+      bus.answerAsWorker({ kube: kube.id, signal: kubeSignal }, reporter(own, worker, tasks));
       if (kube === kubes.home)
         health.ready({ NATS: bus.connected, Redis: tasks.connected, 'Kubernetes API': kube.answers });
       await Promise.all([

@@ -202,7 +202,7 @@ describe('the work queue under faults', { concurrency: 3 }, () => {
       await withQueue(redis, body, handler, { kube, ...keptLock });
     }));
 
-  test('a single event costs eight commands, including its requeue', () =>
+  test('a single event costs nine commands, including its requeue', () =>
     withRedis((redis) =>
       withQueue(
         redis,
@@ -219,7 +219,7 @@ describe('the work queue under faults', { concurrency: 3 }, () => {
           );
           const count = [...calls].reduce((sum, [, each]) => sum + Number(each), 0);
           const chores = 20 + (performance.now() - startedMs) / 500;
-          assert.ok(count > eventCount && count <= 8.5 * eventCount + chores, `${count} commands`);
+          assert.ok(count > eventCount && count <= 9.5 * eventCount + chores, `${count} commands`);
         },
         async () => ({ requeueAfterMs: 3_600_000 }),
       ),

@@ -44,7 +44,7 @@ describe('looks', { concurrency: true }, () => {
 
   test('that hang occupy their slots, block no run, count as waiting, and continue in the next worker', async () => {
     const kube = `hanging-${redis.port}`;
-    const keys = ['etcd/a/1', 'etcd/a/2', 'etcd/a/3'];
+    const keys = Array.from({ length: 11 }, (_, index) => `etcd/a/${index}`);
     const hanging: string[] = [];
     const hang: PollHandler = async (own, _note, signal) => {
       hanging.push(own);
@@ -53,14 +53,14 @@ describe('looks', { concurrency: true }, () => {
     };
     const first = async (queue: TestQueue) => {
       for (const each of keys) await queue.tasks.wake(each, { eventId: 'rest' });
-      await until('all rest', async () => (await queue.tasks.counts()).delayed === 3);
-      await until('the places are taken', () => hanging.length >= 2);
+      await until('all rest', async () => (await queue.tasks.counts()).delayed === keys.length);
+      await until('the places are taken', () => hanging.length >= 10);
       await queue.tasks.wake(key, { eventId: '1' });
-      await until('another key runs', () => queue.runs.length === 4);
+      await until('another key runs', () => queue.runs.length === keys.length + 1);
       await until('one waits', async () => (await queue.tasks.longestWaitMs()) > 500);
-      assert.equal(hanging.length, 2);
+      assert.equal(hanging.length, 10);
     };
-    await withQueue(redis, first, resting(100), { kube, look: hang, concurrency: 2 });
+    await withQueue(redis, first, resting(100), { kube, look: hang, concurrency: 1 });
 
     const seen = new Set<string>();
     const look: PollHandler = async (own) => seen.add(own) && 'same';
@@ -69,6 +69,48 @@ describe('looks', { concurrency: true }, () => {
       assert.deepEqual(runs, []);
     };
     await withQueue(redis, next, resting(100), { kube, look });
+  });
+
+  test('stay with the worker of the last run, which has the credentials, until it stops', async () => {
+    const kube = `own-${redis.port}`;
+    const keys = Array.from({ length: 20 }, (_, index) => `etcd/a/${index}`);
+    const polled = { first: [] as string[], second: [] as string[] };
+    const optionsOf = (name: keyof typeof polled) => {
+      const look: PollHandler = async (own) => (polled[name].push(own) ? 'same' : 'unknown');
+      return { kube, look, lockDurationMs: 120_000 };
+    };
+    const body = async (first: TestQueue) => {
+      for (const each of keys) await first.tasks.wake(each, { eventId: 'rest' });
+      await until('all rest', async () => (await first.worker.polledCount()) === keys.length);
+      const beside = async (second: TestQueue) => {
+        const before = polled.first.length;
+        await until('each was polled often', () => polled.first.length > before + 25 * keys.length);
+        assert.deepEqual(polled.second, []);
+        await first.worker.close();
+        await until('the second polls all', async () => (await second.worker.polledCount()) === keys.length);
+        assert.deepEqual(second.runs, []);
+      };
+      await withQueue(redis, beside, resting(100), optionsOf('second'));
+    };
+    await withQueue(redis, body, resting(100), optionsOf('first'));
+  });
+
+  test('of a worker that has fallen silent go to another', async () => {
+    const kube = `silent-${redis.port}`;
+    await redisCommand(redis, `HSET quorate-notes:${kube} ${key} "100 null"`);
+    await redisCommand(redis, `HSET quorate-looks:${kube}:owners ${key} dead`);
+    await redisCommand(redis, `ZADD quorate-looks:${kube}:of:dead ${Date.now()} ${key}`);
+    await redisCommand(redis, `ZADD quorate-looks:${kube}:workers ${Date.now()} dead`);
+    const body = async (queue: TestQueue) => {
+      await until('its poll has found a change', () => queue.runs.length === 1);
+      await idle(queue.tasks);
+      assert.equal(await redisCommand(redis, `KEYS quorate-*:${kube}*`), '*0\r\n');
+    };
+    await withQueue(redis, body, undefined, {
+      kube,
+      look: async () => ({ eventId: 'look/a' }),
+      lockDurationMs: 2000,
+    });
   });
 
   test('are batched with a due one once half of their interval has passed, and not before', async () => {

@@ -35,9 +35,9 @@ export async function withQueue(
   const tasks = connectTasks({ ...server, ...timeout, kube, log });
   const worker = startWorker(
     { ...server, kube, concurrency: 10, log, random: () => 0, closeTimeoutMs: 100, ...options },
-    (task, signal) => {
+    (task, ...rest) => {
       runs.push({ ...task, beganMs: performance.now() });
-      return handler(task, signal);
+      return handler(task, ...rest);
     },
   );
   try {

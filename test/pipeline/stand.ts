@@ -41,6 +41,8 @@ export interface Stand {
   askedCounts(): Promise<Record<string, number>>;
   /** Stops the workers gracefully and starts this many new ones; resolves when they are ready. */
   startWorkers(count: number, settingsOf?: (name: string) => Record<string, string>): Promise<void>;
+  /** Starts more workers, or stops the last ones gracefully. The others keep running. */
+  scaleWorkers(count: number): Promise<void>;
   workers(): readonly Service[];
   /** The number of reconciles since the workers started. */
   passCount(): Promise<number>;
@@ -78,6 +80,8 @@ export async function startStand(options: {
   programs: ProgramPaths;
   /** As the chart has it; by default one watcher and one observer. */
   size?: 'small' | 'replicated';
+  /** In place of the sandbox. */
+  kubeconfigPath?: string;
   /** Settings for all services. */
   settings?: Record<string, string>;
   /** Gets one line for each process that exits unexpectedly. */
@@ -85,7 +89,8 @@ export async function startStand(options: {
 }): Promise<Stand> {
   const { report = console.error, settings: common } = options;
   const { KUBECONFIG: _kubeconfig, NATS_URL: _nats, REDIS_URL: _redis, ...environment } = process.env;
-  const stack = await startStack({ ...options, report, environment, services: [] });
+  const given = { ...environment, KUBECONFIG: options.kubeconfigPath };
+  const stack = await startStack({ ...options, report, environment: given, services: [] });
   const { kubeconfigPath, natsUrl, redisUrl } = stack;
   const { logs } = runFolder(stack.dir);
   const working = options.size === 'small' ? 'operator' : 'worker';
@@ -148,7 +153,13 @@ export async function startStand(options: {
     if (found === undefined) throw new Error(`there is no process ${name}`);
     return found;
   };
-  const stopWorkers = () => Promise.all(workers.map((worker) => worker.stop()));
+  async function scaleWorkers(count: number, settingsOf?: (name: string) => Record<string, string>) {
+    await Promise.all(workers.slice(count).map((worker) => worker.stop()));
+    const kept = workers.slice(0, count);
+    const names = Array.from({ length: count }, (_, index) => `${working}-${index + 1}`).slice(kept.length);
+    const added = await Promise.all(names.map((name) => start(name, `${working}.ts`, settingsOf?.(name))));
+    workers = [...kept, ...added];
+  }
   return {
     kube,
     tasks,
@@ -167,10 +178,10 @@ export async function startStand(options: {
       return (await (await fetch(membersUrl)).json()) as Record<string, number>;
     },
     async startWorkers(count, settingsOf) {
-      await stopWorkers();
-      const names = Array.from({ length: count }, (_, index) => `${working}-${index + 1}`);
-      workers = await Promise.all(names.map((name) => start(name, `${working}.ts`, settingsOf?.(name))));
+      await scaleWorkers(0);
+      await scaleWorkers(count, settingsOf);
     },
+    scaleWorkers,
     workers: () => workers,
     async passCount() {
       const texts = await Promise.all(workers.map(readMetrics));
@@ -188,7 +199,7 @@ export async function startStand(options: {
     },
     dir: stack.dir,
     async stop() {
-      await stopWorkers();
+      await scaleWorkers(0);
       await Promise.all([...services, members].map((service) => service.stop()));
       await Promise.all([tasks.close(), kube.close()]);
       await stack.stop();

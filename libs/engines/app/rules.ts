@@ -9,6 +9,7 @@ export const appRules: Rules<AppSpec, AppStatus> = {
   name: 'app',
   resource: appResource,
   health: (seen) => ({ sets: [{ members: memberNames(seen.pods), needed: 1 }] }),
+  isNeverDialled: true,
   firstNumber: 0,
   podFields: ['command', 'ready', 'live', 'startup', 'ports', 'storage.volumes'],
   provenAfterMs,

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { resumeTimers, withTimers } from '../../reconciler/timers.ts';
 import { type Progress, readingOfError, readingOfProgress } from './disk-probe.ts';
 
 /** The waiting time after each sample, two seconds apart. */
@@ -16,6 +17,15 @@ test('the time of an idle server does not count', () => {
   assert.deepEqual(waits('idle', samples), [0, 0, 0, 2000]);
   const counted = [...'77889'].map((received) => ({ position: 'a', received }));
   assert.deepEqual(waits('counted', counted), [0, 0, 0, 2000, 4000]);
+});
+
+test('a wait goes on in a worker that has no sample of it', () => {
+  for (const progress of [{ isPending: true }, { received: '9' }]) {
+    const address = `elsewhere ${Object.keys(progress)}`;
+    const timers = resumeTimers({ value: { [`write at ${address} a`]: 4000 }, ageMs: 1000 }, () => 0);
+    const reading = withTimers(timers, () => readingOfProgress(address, { position: 'a', ...progress }));
+    assert.deepEqual(reading, { state: 'Waiting', waitedMs: 5000, position: 'a' });
+  }
 });
 
 test('a write that completed while the counters were read is not pending', () => {

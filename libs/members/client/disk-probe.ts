@@ -1,4 +1,5 @@
 import { messageOf } from '../../errors/catalogue.ts';
+import { currentTimers, lastedMs } from '../../reconciler/timers.ts';
 import { type DiskReading, diskErrorIn } from '../facts/disk-reading.ts';
 import { expiring } from './expiring.ts';
 import { knock } from './socket.ts';
@@ -57,10 +58,12 @@ export function readingOfProgress(
     { position, received, isRepeated, pendingAtMs: isPending ? pendingAtMs : undefined },
     nowMs,
   );
-  const waitedMs = Math.round(nowMs - pendingAtMs);
-  return hasGrown || (isPending && waitedMs >= 1000)
-    ? { state: 'Waiting', waitedMs, position }
-    : { state: 'Writable' };
+  // Another worker may have taken the earlier samples.
+  const wait = `write at ${address} ${position}`;
+  const hasWaited = hasGrown || ('received' in progress && currentTimers()?.wasRunning(wait) === true);
+  if (!hasWaited && !isPending) return { state: 'Writable' };
+  const waitedMs = lastedMs(wait, Math.round(nowMs - pendingAtMs));
+  return hasWaited || waitedMs >= 1000 ? { state: 'Waiting', waitedMs, position } : { state: 'Writable' };
 }
 
 const stuck = expiring<number>(30_000);
@@ -71,7 +74,8 @@ export function readingOfStuck(address: string, position: string | undefined): D
   const sinceMs = stuck.get(address, nowMs) ?? nowMs;
   if (position === undefined) return void stuck.delete(address);
   stuck.set(address, sinceMs, nowMs);
-  return { state: 'Waiting', waitedMs: Math.round(nowMs - sinceMs), position, isInferred: true };
+  const waitedMs = lastedMs(`stall of ${address}`, Math.round(nowMs - sinceMs));
+  return { state: 'Waiting', waitedMs, position, isInferred: true };
 }
 
 /** Stuck means that a query has timed out, although the kernel accepts connections at `host:port`. */

@@ -1,3 +1,4 @@
+import { currentTimers } from '../../reconciler/timers.ts';
 import { RecentlyUsed } from './expiring.ts';
 
 /**
@@ -15,19 +16,28 @@ const silent = new Map<string, { report: unknown; untilMs: number }>();
 /** A member is taken for slow, and not for down, for this long after its first timeout. */
 const slowMs = 10_000;
 
-const firstTimeouts = new RecentlyUsed<number>();
-
-export const isSlow = (member: string): boolean =>
-  performance.now() - (firstTimeouts.get(member) ?? Number.NEGATIVE_INFINITY) < slowMs;
-
 /** It outlasts a short freeze. */
 const unresponsiveMs = 3000;
-/** From the start of the first unanswered query to the end of the last. */
-const silences = new RecentlyUsed<{ fromMs: number; toMs: number }>();
 
+/** From the start of the first unanswered query to the end of the last, and how long the last one took. */
+const silences = new RecentlyUsed<{ fromMs: number; toMs: number; lastMs: number }>();
+
+/** Outside a reconcile, only this process's queries count. */
 export function isUnresponsive(member: string): boolean {
-  const { fromMs = 0, toMs = 0 } = silences.get(member) ?? {};
-  return toMs - fromMs >= unresponsiveMs;
+  const silence = silences.get(member);
+  if (!silence) return false;
+  return (
+    (currentTimers()?.lastedMs(`silence of ${member}`, silence.lastMs) ?? silence.toMs - silence.fromMs) >=
+    unresponsiveMs
+  );
+}
+
+export function isSlow(member: string): boolean {
+  const silence = silences.get(member);
+  if (!silence || silence.lastMs < timeoutMs) return false;
+  const silentMs =
+    currentTimers()?.lastedMs(`silence of ${member}`, silence.lastMs) ?? performance.now() - silence.fromMs;
+  return silentMs - silence.lastMs < slowMs;
 }
 
 /** A router answers at once for a node that is gone. */
@@ -46,15 +56,14 @@ export async function queryUnlessUnresponsive<MemberStatus>(
     const nowMs = performance.now();
     const hasTimedOut = !isAnswer(report) && nowMs - startedMs >= timeoutMs;
     if (hasTimedOut || (!isAnswer(report) && hasNoRoute(report)))
-      silences.set(member, { fromMs: silences.get(member)?.fromMs ?? startedMs, toMs: nowMs });
+      silences.set(member, {
+        fromMs: silences.get(member)?.fromMs ?? startedMs,
+        toMs: nowMs,
+        lastMs: nowMs - startedMs,
+      });
     else silences.delete(member);
-    if (!hasTimedOut) {
-      silent.delete(member);
-      firstTimeouts.delete(member);
-    } else {
-      silent.set(member, { report, untilMs: nowMs + rememberedMs });
-      if (!firstTimeouts.has(member)) firstTimeouts.set(member, nowMs);
-    }
+    if (hasTimedOut) silent.set(member, { report, untilMs: nowMs + rememberedMs });
+    else silent.delete(member);
     return report;
   });
   if (!before) return asked;

@@ -61,6 +61,7 @@ const isMajority = (world: World, pods: PodFact[]): boolean => pods.length * 2 >
  * minority side itself, and the worker checks that with these addresses.
  */
 export function unansweredMajority(world: World): { unanswered?: string[] } {
+  if (world.rules.isNeverDialled) return {};
   const [port] = Object.values(world.template.ports);
   const silent = world.pods.filter(
     (pod) =>
@@ -68,16 +69,11 @@ export function unansweredMajority(world: World): { unanswered?: string[] } {
       !pod.deleting &&
       (pod.ready || pod.unreadySinceMs !== undefined) &&
       nodeOf(world, pod)?.ready &&
-      isQueried(world, pod) &&
       !answers(world, pod),
   );
   if (port === undefined || silent.length < 2 || !isMajority(world, silent)) return {};
   return { unanswered: silent.slice(0, 9).map(({ ip }) => addressOf(ip ?? '', port)) };
 }
-
-/** An engine may rely on the kubelet's probes alone. Its facts then have an empty entry for each member. */
-const isQueried = ({ facts }: World, { name }: PodFact): boolean =>
-  facts.members[name] === undefined || Object.keys(Object(facts.members[name])).length > 0;
 
 const cutOffForMs = ({ notes, nowMs }: World): number => nowMs - (notes?.leader?.cutOffAtMs ?? nowMs);
 

@@ -1,5 +1,5 @@
 import type { Poll } from '../../reconciler/contract.ts';
-import type { Facts } from '../facts/facts.ts';
+import type { Facts, PodFact } from '../facts/facts.ts';
 import { addressOf } from '../names.ts';
 
 /** How the members of an idle cluster are polled. */
@@ -57,9 +57,18 @@ export const pollMembers = <MemberStatus>({
   },
   ask,
   mustAskAgain: ({ members }) => Object.keys(members).length > 0,
-  critical({ pods }) {
-    if (!watchesPrimary || !pods.ok || pods.value.length < 2) return [];
-    return pods.value.filter(({ role }) => role === 'primary').map(({ name }) => name);
-  },
+  critical: (facts) => (watchesPrimary ? primariesIn(facts).map(({ name }) => name) : []),
+  watched: (facts) =>
+    Object.fromEntries(
+      (watchesPrimary ? primariesIn(facts) : []).flatMap(({ name, ip }) => {
+        const answer = facts.members[name];
+        if (answer === undefined || !isHealthy(answer) || ip === null) return [];
+        return [[name, port === undefined ? ip : addressOf(ip, port)]];
+      }),
+    ),
   isPartlyRead: ({ hasUnreadUsers }) => hasUnreadUsers === true,
 });
+
+/** A single member has no failover. */
+const primariesIn = ({ pods }: Facts): PodFact[] =>
+  pods.ok && pods.value.length > 1 ? pods.value.filter(({ role }) => role === 'primary') : [];

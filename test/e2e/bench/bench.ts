@@ -22,6 +22,8 @@ export interface RealBench {
   pullSecret?: PullSecret;
   /** Another version's image of Quorate, to upgrade to. */
   nextImage: string | undefined;
+  /** Set if Quorate does not use its own NATS. */
+  natsUrl?: string | undefined;
   /** The commit of the earlier release that is installed in place of this version. */
   fromRelease?: string | undefined;
 }

@@ -1,5 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { answer, type Facts, messageOf, RecentlyUsed } from '../../../sdk/internal/engine.ts';
+import {
+  answer,
+  currentTimers,
+  type Facts,
+  lastedMs,
+  messageOf,
+  RecentlyUsed,
+} from '../../../sdk/internal/engine.ts';
 import type { CassandraMemberStatus } from '../facts.ts';
 import type { Connect } from './client.ts';
 import type { PagedSession } from './session.ts';
@@ -66,6 +73,10 @@ export async function peersHeard(
       .join();
     const before = heartbeats.get(`${id} ${peer}`);
     if (before?.beat !== beat) heartbeats.set(`${id} ${peer}`, { beat, sinceMs: nowMs });
-    return beat === '' || before?.beat !== beat || nowMs - before.sinceMs < unheardMs;
+    const silence = `heartbeat ${id} ${peer} ${beat}`;
+    const knownMs = before?.beat === beat ? nowMs - before.sinceMs : 0;
+    // Most heartbeats change, so only one that has stood still gets a timer for the next worker.
+    const isTimed = beat !== '' && (knownMs > 0 || currentTimers()?.wasRunning(silence));
+    return !isTimed || lastedMs(silence, knownMs) < unheardMs;
   }).length;
 }

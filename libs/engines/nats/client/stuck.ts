@@ -1,4 +1,5 @@
 import { expiring } from '../../../sdk/engine.ts';
+import { lastedMs } from '../../../sdk/internal/engine.ts';
 import type { StuckStream } from '../rules.ts';
 
 /** An election and a short lag end well within this time. */
@@ -24,7 +25,7 @@ export async function stuckStreamAt(
   if (name === undefined) return void behind.delete(ip);
   const known: Behind = behind.get(ip, nowMs) ?? { name, sinceMs: nowMs };
   if (known.name === name) behind.set(ip, known, nowMs);
-  if (nowMs - known.sinceMs < stuckAfterMs) return undefined;
+  if (lastedMs(`stream ${known.name} on ${ip}`, nowMs - known.sinceMs) < stuckAfterMs) return undefined;
   known.replicas ??= await replicasOf(known.name).catch(() => undefined);
   return known.replicas && known.replicas > 1 ? { name: known.name, replicas: known.replicas } : undefined;
 }
