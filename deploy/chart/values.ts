@@ -184,7 +184,14 @@ export const values = z.strictObject({
     replicas: replicas.describe(
       'Number of pods, if autoscaling is off. Each takes tasks as it has capacity.',
     ),
-    concurrency: z.int().min(1).max(1000).default(20).describe('Maximum concurrent reconciles per worker.'),
+    concurrency: z
+      .int()
+      .min(1)
+      .max(1000)
+      .default(20)
+      .describe(
+        'Maximum concurrent reconciles per worker. Repairs can exceed it while the worker has CPU left.',
+      ),
     exec: z
       .boolean()
       .default(false)

@@ -103,5 +103,6 @@ Internal annotations on other objects:
   port-changed-at: On the Secret `<name>-app`. When its port changed.
   seen-uid: On a PVC. Its own uid, to recognize a restored copy.
   storage: On a PVC. The size and class of the last spec that it satisfied, to detect an edit.
+  holder-addresses: On the Lease. The addresses of its holder and of that one's servers. If one stops accepting connections, the spare operator acquires the Lease sooner.
   unreachable: On the Lease. Members that the main pods cannot connect to. If the spare operator can, it acquires the Lease.
   wanted-by: On the Lease. The process that asks the holder to release it.

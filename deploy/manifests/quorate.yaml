@@ -91,6 +91,15 @@ spec:
       app.kubernetes.io/name: quorate
   policyTypes: [Egress]
   egress:
+    # To tell a lost holder of the Lease from a slow one.
+    - to:
+        - podSelector:
+            matchLabels:
+              app.kubernetes.io/component: operator
+              app.kubernetes.io/instance: quorate
+              app.kubernetes.io/name: quorate
+      ports:
+        - port: 8080
     # Database members, on any port, because ports differ by database.
     - to:
         - namespaceSelector: {}
@@ -18706,6 +18715,10 @@ spec:
               value: quorate/quorate-leader
             - name: QUORATE_LEASE_ROLE
               value: main
+            - name: QUORATE_POD_IP
+              valueFrom:
+                fieldRef:
+                  fieldPath: status.podIP
             - name: QUORATE_LEASE_NEEDS
               value: "127.0.0.1:4222,127.0.0.1:6379"
             - name: QUORATE_CONCURRENCY

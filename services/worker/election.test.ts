@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { leaseAt } from '../../libs/kube/lease.ts';
 import { createMemoryKube } from '../../libs/kube/memory-kube.ts';
 import { resourceTypes } from '../../libs/kube/object.ts';
@@ -13,7 +14,8 @@ function election(t: TestContext, durationMs = 400) {
   const metadata = { namespace: 'quorate', name: 'leader' };
   kube.put(resourceTypes.lease, { apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', metadata });
   const lease = leaseAt(kube, 'quorate/leader', durationMs);
-  function candidate(holder: string) {
+  function candidate(holder: string, addresses: string[] = []) {
+    const own = leaseAt(kube, 'quorate/leader', durationMs, addresses);
     const state = {
       isCutOff: false,
       isFit: true,
@@ -27,6 +29,10 @@ function election(t: TestContext, durationMs = 400) {
       if (state.isCutOff) throw new Error('no answer');
       return lease.read();
     };
+    const write: typeof own.write = async (...given) => {
+      if (state.isCutOff) throw new Error('no answer');
+      return own.write(...given);
+    };
     const isStandby = holder === 'standby';
     const given = { holder, isStandby, durationMs, log: createTestLog(), isFit: async () => state.isFit };
     const stand = async () => {
@@ -34,7 +40,9 @@ function election(t: TestContext, durationMs = 400) {
         {
           ...given,
           reaches: async (all) => state.reaches && all.some((each) => !state.lost.includes(each)),
-          lease: { ...lease, read },
+          lease: { ...own, read, write },
+          holdsAlone: holder !== 'workers',
+          namesAddresses: addresses.length > 0,
         },
         t.signal,
       );
@@ -184,4 +192,50 @@ test('if each reaches a cluster that the other does not, they take turns that ar
     await term.release();
     term = await taking;
   }
+});
+
+for (const [what, lostAtFirst, lostLater, mostReads] of [
+  ['whose node is lost', [], ['main:8080'], 8],
+  ['that is only starved', [], [], undefined],
+  ['that it could never reach', ['main:8080'], ['main:8080'], undefined],
+] as const)
+  test(`a standby waits ${mostReads ? 'half the' : 'the whole'} duration for a holder ${what}`, async (t) => {
+    const durationMs = 2000;
+    const { candidate } = election(t, durationMs);
+    const [main, standby] = [candidate('main', ['main:8080']), candidate('standby')];
+    const first = await main.stand();
+    standby.lost = [...lostAtFirst];
+    const taking = standby.stand();
+    await until('it has looked', () => standby.reads > 1);
+    const permit = await first.permit(t.signal);
+    const stoppedMs = performance.now();
+    Object.assign(main, { isCutOff: true });
+    Object.assign(standby, { lost: [...lostLater], reads: 0 });
+    await taking;
+    assert.ok(permit.aborted, 'the holder has stopped acting');
+    // A stall of this machine makes the wait longer, and the reads fewer.
+    if (mostReads) assert.ok(standby.reads <= mostReads, `it looked ${standby.reads} times`);
+    else assert.ok(first.lock.signal.aborted && performance.now() - stoppedMs > 0.6 * durationMs);
+  });
+
+test('a holder whose renewals are late does not act, and goes on after the next one', async (t) => {
+  const main = election(t, 8000).candidate('main', ['main:8080']);
+  const term = await main.stand();
+  const permit = await term.permit(t.signal);
+  main.isCutOff = true;
+  await until('its reconciles are aborted', () => permit.aborted);
+  const next = term.permit(t.signal);
+  assert.equal(await Promise.race([next, nextTurn('waits')]), 'waits');
+  main.isCutOff = false;
+  assert.equal((await next).aborted, term.lock.signal.aborted);
+});
+
+test('the addresses of a renewal do not count for that of an earlier release', async (t) => {
+  const { kube, lease, candidate } = election(t);
+  (await candidate('workers', ['worker:8080']).stand()).lock.stop();
+  assert.deepEqual((await lease.read())?.holderAddresses, ['worker:8080']);
+  await kube.patch(resourceTypes.lease, 'quorate', 'leader', {
+    spec: { renewTime: '2027-01-01T00:00:00.000000Z' },
+  });
+  assert.deepEqual((await lease.read())?.holderAddresses, []);
 });

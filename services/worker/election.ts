@@ -3,11 +3,13 @@ import type { Lease, LeaseState } from '../../libs/kube/lease.ts';
 import { holdLock, type Lock, type RenewResult } from '../../libs/queue/lock.ts';
 import { wait } from '../../libs/service/backoff.ts';
 import type { Log } from '../../libs/service/log.ts';
+import { createHolderProbe, createPermits, shortDurationOf } from './lost-holder.ts';
 
 /**
  * Leader election between a release's main pods and its standby. They have different queues, so the lock of a task cannot keep them
  * apart. A holder stops trusting the Lease after three quarters of its duration without a renewal. Others take it only after they have
- * seen it unchanged for the whole duration, each by its own clock, or after it was released.
+ * seen it unchanged for the whole duration, each by its own clock, or after it was released. lost-holder.ts shortens that wait
+ * after the loss of the holder's node.
  *
  * A holder on the minority side of a partition can repair nothing. It names the members that it cannot reach on the Lease, and hands
  * over only to a standby that does reach them. If both fail to connect, the Lease stays. If each reaches a cluster that the other
@@ -21,6 +23,10 @@ export interface Candidate {
   /** It takes only a Lease that has lapsed, was released or is offered, and is asked to release it. */
   isStandby: boolean;
   durationMs: number;
+  /** No other process holds it under that name, so a renewal needs no read, and takes half as long. */
+  holdsAlone?: boolean;
+  /** Its renewals name its addresses, so it may act only shortly after each. */
+  namesAddresses?: boolean;
   /** An unhealthy candidate neither acquires nor renews the Lease. */
   isFit(): Promise<boolean>;
   /** Whether the network carries a connection to any of these addresses. */
@@ -31,6 +37,8 @@ export interface Candidate {
 export interface Term {
   /** Aborted when the Lease can no longer be trusted. */
   lock: Lock;
+  /** Resolves once a reconcile may begin, or `task` is aborted. The signal that it returns ends the reconcile. */
+  permit(task: AbortSignal): Promise<AbortSignal>;
   /** Another holder had the Lease, so this queue may have missed events. */
   isNew: boolean;
   /** Aborted when the holder must hand over: the standby to the main pods, or one that is cut off to the standby. */
@@ -52,17 +60,18 @@ const maxNamed = 90;
 
 interface Seen {
   state: LeaseState | undefined;
-  lapsesAtMs: number;
+  /** Since when it has been seen as it is. */
+  sinceMs: number;
 }
 
 /**
  * A released Lease can be acquired at once, because its holder has stopped writing. In a drain, a wait would delay the switchover.
  * A standby's own release precedes its campaign, which leaves the main pods time to take the Lease.
  */
-function afterRead(seen: Seen | undefined, state: LeaseState | undefined, durationMs: number): Seen {
+function afterRead(seen: Seen | undefined, state: LeaseState | undefined): Seen {
   if (seen && seen.state?.holder === state?.holder && seen.state?.renewTime === state?.renewTime) return seen;
   const isReleased = seen?.state?.holder && state?.holder === '' && state.renewTime !== undefined;
-  return { state, lapsesAtMs: performance.now() + (isReleased ? 0 : durationMs) };
+  return { state, sinceMs: isReleased ? Number.NEGATIVE_INFINITY : performance.now() };
 }
 
 /** Waits until it has the Lease; `undefined` if the signal is aborted before. */
@@ -71,13 +80,18 @@ export async function campaign(candidate: Candidate, signal: AbortSignal): Promi
   let seen: Seen | undefined;
   let problem: string | undefined;
   let isTurn = false;
+  const holderProbe = createHolderProbe(candidate.reaches);
   for (; !signal.aborted; await wait(durationMs / 10, signal)) {
     try {
       const state = await lease.read();
-      seen = afterRead(seen, state, durationMs);
+      seen = afterRead(seen, state);
       // A standby clears the addresses when it releases the Lease.
       if (state?.holder) isTurn = state.holder !== candidate.holder && state.unreachable.length > 0;
-      const term = await claim(candidate, state, performance.now() >= seen.lapsesAtMs, isTurn);
+      const unchangedMs = performance.now() - seen.sinceMs;
+      const addresses = (candidate.isStandby && state?.holderAddresses) || [];
+      const isHolderLost = unchangedMs >= shortDurationOf(durationMs) && holderProbe.isLost(addresses);
+      holderProbe.probe(addresses, unchangedMs >= durationMs / 5);
+      const term = await claim(candidate, state, unchangedMs >= durationMs || isHolderLost, isTurn);
       if (term) return term;
       problem = undefined;
     } catch (error) {
@@ -134,7 +148,7 @@ const isLostRace = (error: unknown): boolean =>
   isError(error, 'KUBE_CONFLICT') || isError(error, 'KUBE_EXISTS');
 
 function termOf(
-  { lease, holder, isStandby, durationMs, isFit, reaches, log }: Candidate,
+  { lease, holder, isStandby, durationMs, holdsAlone, namesAddresses, isFit, reaches, log }: Candidate,
   takenAtMs: number,
   taken: LeaseState | undefined,
   isTurn: boolean,
@@ -144,6 +158,8 @@ function termOf(
   const suspected = new Map<string, { addresses: string[]; untilMs: number }>();
   const offersFromMs = takenAtMs + (isTurn ? turnDurations * durationMs : 0);
   let isCutOff = false;
+  /** What the last renewal has left. If it is outdated, the next write conflicts. */
+  let written: LeaseState | undefined;
 
   async function ownUnreachable(): Promise<string[]> {
     const nowMs = performance.now();
@@ -170,26 +186,46 @@ function termOf(
     return named.length > 0 && !wasCutOff && (await reaches(named)) ? named : [];
   }
 
-  async function writeIfHeld(next: string, attempts = 4): Promise<RenewResult> {
+  async function writeIfHeld(next: string, attempts = 4, outdated?: LeaseState): Promise<RenewResult> {
+    let state: LeaseState | undefined;
     try {
-      const state = await lease.read();
+      [state, written] = [(holdsAlone && written) || (await lease.read()), undefined];
       if (state && state.holder !== holder) return 'lost';
       if (state?.isWanted && (isStandby || isCutOff)) wanted.abort();
+      // Another worker has renewed it since the last attempt's read, which serves as well.
+      const hasFellowRenewed = !holdsAlone && outdated && state && state.renewTime !== outdated.renewTime;
+      if (hasFellowRenewed && next !== '' && !isCutOff) return 'renewed';
       // While the addresses stay, the standby would take the Lease that it has just released.
       if (next === '') await lease.write(state, next, isStandby ? [] : undefined);
-      else await lease.write(state, next, await unreachableAfter(state?.unreachable));
+      else written = await lease.write(state, next, await unreachableAfter(state?.unreachable));
       return 'renewed';
     } catch (error) {
-      if (isLostRace(error) && attempts > 1) return writeIfHeld(next, attempts - 1);
+      if (isLostRace(error) && attempts > 1) return writeIfHeld(next, attempts - 1, state);
       log.debug({ reason: messageOf(error) }, 'the Lease was not written');
       return 'unknown';
     }
   }
-  const lock = holdLock(durationMs, takenAtMs, async () =>
-    (await isFit()) ? writeIfHeld(holder) : 'unknown',
+  const permits = createPermits(durationMs);
+  permits.renewed(takenAtMs);
+  async function renew(): Promise<RenewResult> {
+    if (!(await isFit())) return 'unknown';
+    const sentAtMs = performance.now();
+    const result = await writeIfHeld(holder);
+    if (result === 'renewed') permits.renewed(sentAtMs);
+    return result;
+  }
+  const lock = holdLock(
+    durationMs,
+    takenAtMs,
+    renew,
+    (namesAddresses ? shortDurationOf(durationMs) : durationMs) / 4,
   );
   return {
     lock,
+    async permit(task) {
+      const ended = AbortSignal.any([task, lock.signal]);
+      return namesAddresses ? AbortSignal.any([ended, await permits.next(ended)]) : ended;
+    },
     isNew: taken?.holder !== holder,
     wanted: wanted.signal,
     suspect(addresses) {

@@ -8,6 +8,7 @@ import { leaseAt } from '../../libs/kube/lease.ts';
 import { kubesOf } from '../../libs/kube/registered/settings.ts';
 import { answersPing, canReach, greets } from '../../libs/members/client/proxied.ts';
 import { knock } from '../../libs/members/client/socket.ts';
+import { addressOf } from '../../libs/members/names.ts';
 import type { Service, ServiceContext } from '../../libs/service/run.ts';
 import { type Candidate, campaign, type Term } from './election.ts';
 import type { workerSettings } from './settings.ts';
@@ -25,8 +26,11 @@ export const whileLeased =
     const { QUORATE_LEASE: path, QUORATE_LEASE_ROLE: role, QUORATE_LEASE_MS: durationMs } = config;
     if (path === undefined) return serviceIn()(context);
     const { home } = kubesOf(config);
+    const addresses = role === 'standby' ? [] : ownAddressesOf(config);
     const candidate: Candidate = {
-      lease: leaseAt(home, path, durationMs),
+      lease: leaseAt(home, path, durationMs, addresses),
+      holdsAlone: role !== 'shared',
+      namesAddresses: addresses.length > 0,
       holder: role === 'shared' ? 'workers' : `${config.QUORATE_INSTANCE}_${randomUUID()}`,
       isStandby: role === 'standby',
       isFit: () => areListening(config, durationMs / 4),
@@ -55,6 +59,13 @@ export const whileLeased =
     }
     await home.close();
   };
+
+/** Its own port, and the servers in other pods. See lost-holder.ts. */
+function ownAddressesOf(config: Context['config']): string[] {
+  const { QUORATE_POD_IP: ip, QUORATE_HTTP_PORT: port, QUORATE_LEASE_NEEDS: servers } = config;
+  if (ip === undefined || !port) return [];
+  return [addressOf(ip, port), ...servers.filter((address) => !address.startsWith('127.0.0.1:'))];
+}
 
 async function serveTerm(
   service: Service<typeof workerSettings>,

@@ -37,7 +37,9 @@ export const workerSettings = settings.extend({
     .min(1)
     .max(1000)
     .default(20)
-    .describe('Maximum concurrent reconciles per worker. A reconcile mostly waits for I/O.'),
+    .describe(
+      'Maximum concurrent reconciles per worker. A worker that is short of CPU runs fewer. One that has CPU left starts repairs up to twice this number, and failovers up to five times.',
+    ),
   QUORATE_NAMESPACE: z
     .string()
     .optional()
@@ -97,6 +99,12 @@ export const workerSettings = settings.extend({
     .transform((text) => text?.split(',') ?? [])
     .describe(
       'The Lease is held only while these servers accept connections: `<host>:<port>`, separated by commas.',
+    ),
+  QUORATE_POD_IP: z
+    .union([z.ipv4(), z.ipv6()])
+    .optional()
+    .describe(
+      "The IP of this pod. If its `QUORATE_HTTP_PORT` or a server of `QUORATE_LEASE_NEEDS` stops accepting connections, the spare operator waits only half of the Lease's duration. The Helm chart sets it.",
     ),
   QUORATE_MAIN_NATS_URL: z
     .string()

@@ -14,7 +14,7 @@ test('the chart lets through what the services need, and nothing else', async ()
     observer: { in: [8080], out: [...shared, 4222] },
     nats: { in: [4222], out: [] },
     redis: { in: [6379], out: [] },
-    standby: { in: [8080], out: [...shared, 4222, anyOfMembers] },
+    standby: { in: [8080], out: [...shared, 4222, anyOfMembers, 6379, 8080] },
   };
   assert.deepEqual(openPorts(await render(replicated)), sorted(bundled));
   const elsewhere = {
@@ -37,17 +37,20 @@ test('the small pod exposes only what its services need, and never its Redis', a
   const out = [53, 5353, 443, 6443, 4222, anyOfMembers];
   assert.deepEqual(
     openPorts(await render({})),
-    sorted({ operator: { in: [8080, 4222], out }, standby: { in: [8080], out } }),
+    sorted({ operator: { in: [8080, 4222], out }, standby: { in: [8080], out: [...out, 8080] } }),
   );
   const operator = { in: [8080], out: [...out, 4223, 6380] };
-  assert.deepEqual(openPorts(await render(existingServers)), sorted({ operator, standby: operator }));
+  assert.deepEqual(
+    openPorts(await render(existingServers)),
+    sorted({ operator, standby: { ...operator, out: [...operator.out, 8080] } }),
+  );
 });
 
 test('with logins, the policies follow NATS to its port, and open none for the relay', async () => {
   const out = [53, 5353, 443, 6443, 4223, anyOfMembers];
   assert.deepEqual(
     openPorts(await render(withLogins)),
-    sorted({ operator: { in: [8080, 4223], out }, standby: { in: [8080], out } }),
+    sorted({ operator: { in: [8080, 4223], out }, standby: { in: [8080], out: [...out, 8080] } }),
   );
 });
 

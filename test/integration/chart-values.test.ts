@@ -266,7 +266,7 @@ describe('the values of the chart', () => {
   });
 
   test('with KEDA, scales the workers by queue length', async () => {
-    const listName = new QueueKeys(queuePrefix).toKey(queueName('local'), 'wait');
+    const listName = new QueueKeys(queuePrefix).toKey(queueName('local'), 'prioritized');
     const bundled = await render(autoscaled, '1.20.2', keda);
     const existing = await render({ ...existingServers, ...autoscaled }, '1.35.0', keda);
     const trigger = (objects: KubeObject[]) => {

@@ -254,6 +254,8 @@ describe('the chart', () => {
     const mounts = (container.volumeMounts ?? []).map(({ mountPath }) => mountPath);
     const given = environment.map(({ name, value = 'from a Secret' }): [string, string] => {
       assert.ok(name in schema.shape, `${name} is no setting`);
+      // Kubernetes fills it in.
+      if (name === 'QUORATE_POD_IP') return [name, '10.0.0.1'];
       if (!value.startsWith('/')) return [name, value];
       assert.ok(
         mounts.some((mount) => value.startsWith(`${mount}/`)),

@@ -105,7 +105,7 @@ watcher:
 worker:
   # Number of pods, if autoscaling is off. Each takes tasks as it has capacity.
   replicas: 2
-  # Maximum concurrent reconciles per worker.
+  # Maximum concurrent reconciles per worker. Repairs can exceed it while the worker has CPU left.
   concurrency: 20
   # Grants workers `pods/exec`, which resources with `role` or `leave` need. It also enables measuring
   # PVC usage. This permission gives access to everything that a pod can read.

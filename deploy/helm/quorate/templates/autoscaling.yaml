@@ -43,8 +43,8 @@ spec:
     - type: redis
       metadata:
         address: {{ regexMatch ":[0-9]+$" $url.host | ternary $url.host (printf "%s:6379" $url.host) }}
-        # BullMQ's list of waiting tasks.
-        listName: quorate:reconcile-{{ $.Values.kubeId }}:wait
+        # BullMQ's sorted set of waiting tasks. The scaler counts a sorted set as it does a list.
+        listName: quorate:reconcile-{{ $.Values.kubeId }}:prioritized
         listLength: {{ .waitingTasksPerWorker | quote }}
         enableTLS: {{ eq $url.scheme "rediss" | quote }}
       {{- if $needsAuthentication }}

@@ -64,8 +64,12 @@
 {{- include "quorate.networkPolicy" (list $ $part $labels) }}
   policyTypes: [Egress]
   egress:
-    {{- if or $.Values.redis.url (and (eq $part "worker") (not $isRedisBeside)) }}
+    {{- if or $.Values.redis.url (not $isRedisBeside) }}
     {{- include "quorate.serverEgress" (list $.Values.redis.url $redis 6379) | nindent 4 }}
+    {{- end }}
+    {{- if eq $part "standby" }}
+    # To tell a lost holder of the Lease from a slow one.
+    {{- include "quorate.serverEgress" (list "" $worker 8080) | nindent 4 }}
     {{- end }}
     # Database members, on any port, because ports differ by database.
     - to:
@@ -96,9 +100,11 @@
   policyTypes: [Ingress]
   ingress:
     - from:
+        {{- range $labels := $workers }}
         - podSelector:
             matchLabels:
-              {{- toYaml $worker | nindent 14 }}
+              {{- toYaml $labels | nindent 14 }}
+        {{- end }}
         {{- if eq (include "quorate.autoscaler" .) "keda" }}
         - namespaceSelector: {}
           podSelector:

@@ -123,6 +123,12 @@ spec:
   value: {{ .Release.Namespace }}/{{ include "quorate.name" (list . "leader") }}
 - name: QUORATE_LEASE_ROLE
   value: {{ if .isStandby }}standby{{ else if .isBesideServers }}main{{ else }}shared{{ end }}
+{{- if not .isStandby }}
+- name: QUORATE_POD_IP
+  valueFrom:
+    fieldRef:
+      fieldPath: status.podIP
+{{- end }}
 {{- with $needs }}
 - name: QUORATE_LEASE_NEEDS
   value: {{ join "," . | quote }}
