@@ -4,16 +4,21 @@
 #   docker compose cp k3s:/kubeconfig/kubeconfig.yaml . && export KUBECONFIG=$PWD/kubeconfig.yaml
 #   kubectl apply -f FILE        # one of deploy/examples, but not the CoreOS operator's
 #   docker compose exec worker quorate status
+#   docker compose up --wait --scale worker=3
+#   docker compose exec worker quorate workers
+#
+# The pods of backups and restores run Quorate's image, so k3s needs a copy of it:
+#
+#   docker save quorate:0.5.0 | docker compose exec -T k3s ctr --namespace k8s.io images import -
 #
 # "docker compose down" stops everything. Add "--volumes" to delete all data.
 
 # The services share the k3s network namespace, to reach pod IPs and the kubeconfig's API server at https://127.0.0.1:6443.
-# So their health and metrics ports must differ, and they must be restarted whenever k3s restarts.
+# So no two of them can listen on the same port, and they must be restarted whenever k3s restarts.
 x-service: &service
   image: quorate:0.5.0
-  build:
-    context: .
-    dockerfile: deploy/Dockerfile
+  # No registry has it. The service "watcher" builds it: two builds of one tag would race.
+  pull_policy: never
   network_mode: service:k3s
   depends_on:
     k3s: { condition: service_healthy }
@@ -22,27 +27,28 @@ x-service: &service
   volumes:
     - kubeconfig:/kubeconfig:ro
   read_only: true
+  tmpfs: ["/run/quorate:mode=1777"]
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
   restart: unless-stopped
-
-x-healthcheck: &healthcheck
-  # The image has no shell, so the check uses Node.
-  test:
-    - CMD
-    - node
-    - --eval
-    - >-
-      fetch(`http://127.0.0.1:$${process.env.QUORATE_HTTP_PORT}/readyz`)
-      .then(({ ok }) => process.exit(ok ? 0 : 1), () => process.exit(1))
-  interval: 5s
-  timeout: 5s
-  retries: 6
-  start_period: 30s
+  healthcheck:
+    # The image has no shell, so the check uses Node. Each container has a socket of its own.
+    test:
+      - CMD
+      - node
+      - --eval
+      - >-
+        require('node:http').get({ socketPath: process.env.QUORATE_HTTP_SOCKET, path: '/readyz' },
+        ({ statusCode }) => process.exit(statusCode === 200 ? 0 : 1))
+    interval: 5s
+    timeout: 5s
+    retries: 6
+    start_period: 30s
 
 x-environment: &environment
   KUBECONFIG: /kubeconfig/kubeconfig.yaml
   NATS_URL: nats://nats:4222
+  QUORATE_HTTP_SOCKET: /run/quorate/http.sock
 
 services:
   k3s:
@@ -98,21 +104,22 @@ services:
 
   watcher:
     <<: *service
+    build:
+      context: .
+      dockerfile: deploy/Dockerfile
     command: [/app/services/watcher/main.ts]
     environment: { <<: *environment, QUORATE_HTTP_PORT: 8081 }
-    healthcheck: *healthcheck
 
   worker:
     <<: *service
     command: [/app/services/worker/main.ts]
-    environment: { <<: *environment, QUORATE_HTTP_PORT: 8082, REDIS_URL: "redis://redis:6379" }
-    healthcheck: *healthcheck
+    # All replicas have the ports and the host name of k3s. So each picks a free port, and a name of its own.
+    environment: { <<: *environment, QUORATE_HTTP_PORT: 0, QUORATE_INSTANCE: worker-, REDIS_URL: "redis://redis:6379" }
 
   observer:
     <<: *service
     command: [/app/services/observer/main.ts]
     environment: { <<: *environment, QUORATE_HTTP_PORT: 8083 }
-    healthcheck: *healthcheck
 
 volumes:
   k3s:

@@ -217,6 +217,11 @@ export const catalogue = {
     'no matching records were found',
     'Check the name, the namespace and --kube. Records past the retention limit are gone.',
   ),
+  NO_WORKER: entry(
+    true,
+    'no worker runs',
+    "Check Quorate's pods and their logs. Workers of 0.4.0 and earlier do not answer this command.",
+  ),
   CLUSTER_NOT_FOUND: entry(false, 'there is no such cluster', '`quorate status` lists the clusters.'),
   MEMBER_NOT_FOUND: entry(false, 'there is no such member', '`quorate status` shows the members.'),
   BACKUP_NOT_FOUND: entry(false, 'there is no such backup', '`kubectl get backups` lists the backups.'),

@@ -1,3 +1,4 @@
+import { randomBytes } from 'node:crypto';
 import { accessSync, constants } from 'node:fs';
 import { hostname } from 'node:os';
 import { z } from 'zod';
@@ -67,6 +68,8 @@ export const redisSettings = z.object({
 /** The ID of a Kubernetes cluster is used in subjects, queue names and labels. */
 export const kubeIdPattern = /^[a-z0-9][a-z0-9-]*$/;
 
+const instanceSuffix = randomBytes(3).toString('hex');
+
 /** The settings that every service shares. All come from the environment; each has a working default. */
 export const settings = z.object({
   QUORATE_KUBE: z
@@ -104,7 +107,10 @@ export const settings = z.object({
     .string()
     // In a container the PID is 1, and the host name is the pod's.
     .default(process.pid === 1 ? hostname() : `${hostname()}-${process.pid}`)
-    .describe('Name of this process in records and in the list of NATS connections.'),
+    .transform((name) => (name.endsWith('-') ? `${name}${instanceSuffix}` : name))
+    .describe(
+      'Name of this process in records and in the list of NATS connections. A name that ends with a dash gets a random suffix.',
+    ),
   QUORATE_HTTP_PORT: z.coerce
     .number()
     .int()
@@ -114,6 +120,11 @@ export const settings = z.object({
     .describe(
       'Port for `/livez`, `/readyz` and `/metrics`. 0 picks a free port and logs it. If unset, they are not served.',
     ),
+  QUORATE_HTTP_SOCKET: z
+    .string()
+    .startsWith('/')
+    .optional()
+    .describe('Path of a Unix socket that serves the same, for processes that share a network namespace.'),
   ...natsSettings.shape,
   ...traceSettings.shape,
 });

@@ -1,5 +1,6 @@
+import { rmSync, statSync } from 'node:fs';
 import type { ServerResponse } from 'node:http';
-import type { AddressInfo } from 'node:net';
+import type { AddressInfo, ListenOptions } from 'node:net';
 import type { Registry } from 'prom-client';
 import { messageOf, QuorateError } from '../errors/catalogue.ts';
 import type { Health } from './health.ts';
@@ -9,6 +10,21 @@ import type { Health } from './health.ts';
  * because a server is down. Returns the port, which is a free one for 0. Throws CONFIG_INVALID if it cannot bind.
  */
 export async function serveHttp(port: number, health: Health, metrics: Registry): Promise<number> {
+  return ((await listen({ port }, 'QUORATE_HTTP_PORT', health, metrics)) as AddressInfo).port;
+}
+
+/** The same on a Unix socket. It replaces one that a killed process has left. */
+export async function serveHttpOnSocket(path: string, health: Health, metrics: Registry): Promise<void> {
+  if (statSync(path, { throwIfNoEntry: false })?.isSocket()) rmSync(path);
+  await listen({ path }, 'QUORATE_HTTP_SOCKET', health, metrics);
+}
+
+async function listen(
+  place: ListenOptions,
+  setting: string,
+  health: Health,
+  metrics: Registry,
+): Promise<unknown> {
   const answers: Record<string, (response: ServerResponse) => void | Promise<void>> = {
     '/livez': (response) => verdict(response, health.stuck()),
     '/readyz': async (response) => verdict(response, await health.unready()),
@@ -25,11 +41,11 @@ export async function serveHttp(port: number, health: Health, metrics: Registry)
   });
   const { promise: listening, resolve, reject } = Promise.withResolvers<void>();
   server.once('error', (error) =>
-    reject(new QuorateError('CONFIG_INVALID', `QUORATE_HTTP_PORT: ${messageOf(error)}`)),
+    reject(new QuorateError('CONFIG_INVALID', `${setting}: ${messageOf(error)}`)),
   );
-  server.listen(port, resolve);
+  server.listen(place, resolve);
   await listening;
-  return (server.address() as AddressInfo).port;
+  return server.address();
 }
 
 function verdict(response: ServerResponse, problems: string[]): void {

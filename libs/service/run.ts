@@ -3,7 +3,7 @@ import type { Registry } from 'prom-client';
 import type { z } from 'zod';
 import { readConfig, type Settings } from './config.ts';
 import { createHealth, type Health } from './health.ts';
-import { serveHttp } from './http.ts';
+import { serveHttp, serveHttpOnSocket } from './http.ts';
 import { createMetrics } from './metrics.ts';
 import { openTracing } from './open-tracing.ts';
 import { type ProcessContext, runProcess } from './process.ts';
@@ -39,6 +39,7 @@ export async function runService<Schema extends z.ZodType<Settings>>(
     signal.addEventListener('abort', health.stopping);
     const { QUORATE_KUBE: kube, QUORATE_INSTANCE: instance, QUORATE_HTTP_PORT: wantedPort } = config;
     const httpPort = wantedPort === undefined ? undefined : await serveHttp(wantedPort, health, metrics);
+    if (config.QUORATE_HTTP_SOCKET) await serveHttpOnSocket(config.QUORATE_HTTP_SOCKET, health, metrics);
     log.info({ version, kube, instance, httpPort }, 'service started');
     const tracing = await openTracing(name, config, log);
     try {

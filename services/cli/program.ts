@@ -29,6 +29,7 @@ import { addUpgrade } from './commands/upgrade.ts';
 import { addUsage } from './commands/usage.ts';
 import { addVerify } from './commands/verify.ts';
 import { addWhy } from './commands/why.ts';
+import { addWorkers } from './commands/workers.ts';
 import { addKubectlFlags, commandFirst } from './kubectl-flags.ts';
 import { printable } from './show/screen.ts';
 
@@ -52,6 +53,7 @@ export function createProgram(isPlugin = false): Command {
   addEvents(program);
   addWhy(program);
   addUsage(program);
+  addWorkers(program);
   addPlan(program);
   addApply(program);
   addUpgrade(program);

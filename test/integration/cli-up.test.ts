@@ -5,7 +5,7 @@ import { freshFolder, quorate, said } from '../support/command.ts';
 import { descendantsOf, pidOf, stillRunning } from '../support/processes.ts';
 import { until } from '../support/wait.ts';
 
-test('up brings the example to Available, refuses a second run, restarts dead processes and leaves nothing behind', async (t) => {
+test('up brings the example to Available, refuses a second run, scales its workers, restarts dead processes and leaves nothing behind', async (t) => {
   const dir = freshFolder(t);
   const run = quorate(t, ['up', '--example', '--dir', dir]);
   const [, kubeconfig] = await said(run, /^KUBECONFIG=(\/.+)$/m);
@@ -36,6 +36,14 @@ test('up brings the example to Available, refuses a second run, restarts dead pr
         .join() === 'follower,follower,leader'
     );
   });
+
+  const scaled = quorate(t, ['workers', '--scale', '2', '--dir', dir]);
+  assert.equal(await scaled.exited, 0);
+  assert.match(scaled.output, /^NAME +VERSION.*\noperator +\d.*\nworker-2 +\d.*\n\nQueue: /m);
+  const back = quorate(t, ['workers', '--scale', '1', '--json', '--dir', dir]);
+  assert.equal(await back.exited, 0);
+  assert.deepEqual(back.output.match(/"name": ".*"/g), ['"name": "operator"']);
+  await said(run, /Running: .*, worker-2\n.*Running: [^\n]*, operator\n/s);
 
   const started = descendantsOf(pidOf(run.child));
   for (const program of ['nats-server', 'redis-server', 'sandbox', 'services/operator', 'etcd ']) {

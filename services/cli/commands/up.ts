@@ -1,7 +1,8 @@
 import { existsSync } from 'node:fs';
-import { type Command, InvalidArgumentError, Option } from 'commander';
+import { type Command, Option } from 'commander';
 import { engineNames } from '../../../libs/engines/names.ts';
 import type { UpOptions } from '../processes/up.ts';
+import { parseWorkerCount } from '../workers/scale.ts';
 
 const help = `
 The examples are ${engineNames.join(', ')}. The first is the default.
@@ -12,7 +13,7 @@ database server is missing, it installs the Debian package, and asks before usin
 that Debian lacks are downloaded from Maven Central or conda-forge into a separate folder.
 
 If KUBECONFIG, NATS_URL or REDIS_URL is set, it uses that service instead of starting its own.
-Ctrl-C stops everything that it started.
+Ctrl-C stops everything that it started. "quorate workers --scale" adds and removes workers.
 QUORATE_ENGINES names packages with engines of your own.
 
 Examples:
@@ -35,7 +36,7 @@ export function addUp(program: Command): void {
     .option(
       '--workers <n>',
       'run a watcher, this many workers and an observer as separate processes',
-      parseCount,
+      parseWorkerCount,
     )
     .option('-y, --yes', 'install missing packages with sudo, without asking')
     .option('-v, --verbose', 'show every step while the clusters start')
@@ -53,10 +54,3 @@ export function addUp(program: Command): void {
 }
 
 const collect = (value: string, before: string[] = []): string[] => [...before, value];
-
-function parseCount(text: string): number {
-  const count = Number(text);
-  if (!Number.isInteger(count) || count < 1 || count > 64)
-    throw new InvalidArgumentError('Use a number from 1 to 64.');
-  return count;
-}

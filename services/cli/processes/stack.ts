@@ -45,6 +45,8 @@ export interface Stack {
   processes: readonly ManagedProcess[];
   /** Throws if there is no such process. */
   process(name: string): ManagedProcess;
+  /** Starts workers, or stops the last ones gracefully. An operator counts as the first. */
+  scaleWorkers(count: number): Promise<void>;
   /** Stops the services first, then their servers. */
   stop(): Promise<void>;
 }
@@ -149,7 +151,7 @@ export async function startStack(options: StackOptions): Promise<Stack> {
     const reach = { NATS_URL: natsUrl, REDIS_URL: redisUrl, KUBECONFIG: kubeconfigPath };
     // Shared, so that a secret has the same digest in every record of this run.
     const digestKey = environment['QUORATE_DIGEST_KEY'] || randomBytes(32).toString('hex');
-    for (const { name, service } of serviceInstances(options.services, options.workers ?? 2)) {
+    const manage = ({ name, service }: ServiceInstance): ManagedProcess => {
       const definition: ProcessDefinition = {
         name,
         command: [process.execPath, ...nodeOptionsOf(service), join(repository, 'services', service, main)],
@@ -163,18 +165,28 @@ export async function startStack(options: StackOptions): Promise<Stack> {
         logPath: logPath(name),
         ipc: true,
       };
-      services.push(manageProcess(definition, report));
-    }
+      return manageProcess(definition, report);
+    };
+    services.push(...serviceInstances(options.services, options.workers ?? 2).map(manage));
     await Promise.all(services.map((service) => service.start()));
     await describeRun(folder.dir, { kubeconfigPath, natsUrl });
     const processes = [...servers, ...services];
+    async function scaleWorkers(count: number): Promise<void> {
+      const present = services.filter(({ name }) => /^(operator|worker-)/.test(name));
+      const added = serviceInstances(['worker'], count).slice(present.length).map(manage);
+      for (const list of [services, processes]) list.push(...added);
+      const removed = present.slice(count);
+      await Promise.all([...added.map((each) => each.start()), ...removed.map((each) => each.stop())]);
+      for (const list of [services, processes])
+        for (const each of removed) list.splice(list.indexOf(each), 1);
+    }
     const byName = (name: string) => {
       const found = processes.find((each) => each.name === name);
       if (found === undefined)
         throw new Error(`no process ${name}: ${processes.map((each) => each.name).join(', ')}`);
       return found;
     };
-    return { kubeconfigPath, natsUrl, redisUrl, dir: folder.dir, processes, process: byName };
+    return { kubeconfigPath, natsUrl, redisUrl, dir: folder.dir, processes, process: byName, scaleWorkers };
   }
 
   async function stop(): Promise<void> {

@@ -18,6 +18,7 @@ import { ensurePrograms } from '../toolchain/ensure.ts';
 import { isOnPath } from '../toolchain/find.ts';
 import { installedImages } from '../toolchain/images.ts';
 import { type ProgramPaths, programsNeeded, programVariables } from '../toolchain/programs.ts';
+import { requestedWorkers } from '../workers/scale.ts';
 import { applyFile } from './apply.ts';
 import { givenFromOutside, type Stack, startStack } from './stack.ts';
 import { reportSubstitutions } from './substitutions.ts';
@@ -134,6 +135,13 @@ async function clusterNameOf({ file }: Example): Promise<string | undefined> {
   return manifests[0]?.key.name;
 }
 
+async function scaleOnRequest(stack: Stack, say: (text: string) => void, signal: AbortSignal): Promise<void> {
+  for await (const count of requestedWorkers(stack.dir, signal)) {
+    await stack.scaleWorkers(count);
+    say(`Running: ${stack.processes.map(({ name }) => name).join(', ')}`);
+  }
+}
+
 interface Following {
   screen: Screen;
   say(text: string): void;
@@ -194,7 +202,7 @@ async function follow(
     };
     const substitutions =
       isSandbox && reportSubstitutions({ kube, log: view.log, signal: following }, say, exempt);
-    await Promise.all([work(), progress.ended, substitutions]);
+    await Promise.all([work(), progress.ended, substitutions, scaleOnRequest(stack, say, following)]);
   } finally {
     // A rejected file also stops the progress output.
     end.abort();

@@ -5,7 +5,7 @@ import { leaseWarning } from './leader.ts';
 const renewTime = '2026-03-01T10:00:00.000000Z';
 const warningAfter = (seconds: number, holder: string) =>
   leaseWarning(
-    { holder, renewTime, isWanted: false, unreachable: [], resourceVersion: '1' },
+    { holder, renewTime, isWanted: false, unreachable: [], holderAddresses: [], resourceVersion: '1' },
     'quorate',
     Date.parse(renewTime) + seconds * 1000,
   ) ?? '';
