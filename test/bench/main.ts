@@ -23,6 +23,7 @@ import { withNamespace } from './namespace.ts';
 import { measureIdleUsage } from './price/price.ts';
 import { measureSandbox } from './sandbox.ts';
 import { measureScale } from './scale/scale.ts';
+import { measureWorkers } from './workers/workers.ts';
 
 /**
  * `npm run bench`: latency and resource usage on this machine. Runs in the sandbox, or with KUBECONFIG on a real
@@ -32,11 +33,14 @@ import { measureScale } from './scale/scale.ts';
  * `npm run bench -- load` measures 100, 1,000 and 10,000 clusters with 1, 2, 4 and 8 workers, always in the sandbox, in
  * about 35 minutes. CLUSTERS=1000 WORKERS=1,8 measures only those.
  *
+ * `npm run bench -- workers` writes the tables and the chart of docs/operations/scale-workers.md. It needs root, to limit each
+ * worker's CPU.
+ *
  * `npm run bench -- price` measures idle usage for an hour, in both sizes with 1, 10 and 1,000 clusters in parallel,
  * and then the cost of an event. IDLE_SECONDS=60 CLUSTERS=10 SIZES=small measures less.
  *
  * `npm run bench -- failover` writes the table of docs/operations/client-failover.md. LIFE, FAULTS and the pattern ROWS choose its rows.
- * FAULTS=none prints only what the node agent costs.
+ * FAULTS=none prints only what the node agent costs, and FAULTS=own-node measures only the loss of Quorate's own node.
  *
  * `npm run bench -- idle` prints the CPU of idle members on the four nodes of test/kubernetes. LIFE names the engines.
  *
@@ -67,6 +71,7 @@ try {
   log(`${cpus().length} cores, ${(totalmem() / 2 ** 30).toFixed(0)} GiB, Node ${process.version}`);
   if (process.argv[2] === 'load') await load();
   else if (process.argv[2] === 'price') await price();
+  else if (process.argv[2] === 'workers') await measureWorkers(await ownServers(), log);
   else if (process.argv[2] === 'heap') await measureHeap(await ownServers(), log);
   else if (process.argv[2] === 'backup') await measureBackup(rounds, log);
   else if (process.argv[2] === 'scale') await measureScale(log);

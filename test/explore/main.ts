@@ -153,7 +153,9 @@ async function main(options: Options): Promise<boolean> {
   const unfit = written?.find(({ history }) => needs(history, 'nodes') || needs(history, 'pod'));
   if (where === 'sandbox' && unfit) throw new Error(`${unfit.title} has a fault that needs the four nodes`);
   process.env['NODE_COMPILE_CACHE'] ??= compileCache();
-  const site = await (where === 'sandbox' ? openSandbox(engines) : openNodes(chartValues));
+  const site = await (where === 'sandbox'
+    ? openSandbox(engines)
+    : openNodes(chartValues, options.hasNatsCluster));
   const run: Play = async (title, history, limits) => {
     const folder = `.quorate/explore/${title.replace(/\W+/g, '-')}`;
     console.log(`… ${title}: ${folder}/timeline.txt`);

@@ -13,11 +13,12 @@ It starts the four nodes and stops them again, which needs root.
   --scenario NAME   replays that for each engine: ${Object.keys(scenarios).join(', ')}
   --minutes N       no round begins after this time (default: 20)
   --seed N          of each engine's first history. The next ones have N + 1 and so on (default: random)
-  --parallel N      so many histories at once. Those with node faults are not drawn, and are replayed alone, but for node-pool and node-incidents
+  --parallel N      so many histories at once. Those with node faults are not drawn, and are replayed alone, but for node-pool, node-incidents and workers
   --plans           draws only single edits, and compares each with its plan
   --shrink          cuts each FILE down to the steps that its failure needs
   --blackouts       cuts all power during bootstrap, upgrade, clone, backup and restore, of --parallel engines at once
   --set KEY=VALUE   a value of the chart
+  --nats-cluster    gives Quorate a NATS of three servers
   --running         uses the four nodes that are up, and leaves them up
   --sandbox         uses the sandbox, which has no faults of nodes or disks`;
 
@@ -29,6 +30,7 @@ export interface Options {
   /** Those of the scenario and the files. Unset if histories are to be drawn. */
   written: { title: string; history: History }[] | undefined;
   chartValues: string[];
+  hasNatsCluster: boolean;
   shrinks: boolean;
   isOnlyEdits: boolean;
   hasBlackouts: boolean;
@@ -50,6 +52,7 @@ export function readOptions(args: string[]): Options {
       seed: { type: 'string', default: String(randomInt(1_000_000)) },
       parallel: { type: 'string', default: '1' },
       plans: { type: 'boolean', default: false },
+      'nats-cluster': { type: 'boolean', default: false },
       shrink: { type: 'boolean', default: false },
       blackouts: { type: 'boolean', default: false },
       running: { type: 'boolean' },
@@ -79,10 +82,12 @@ export function readOptions(args: string[]): Options {
     parallel: whole('parallel', 1),
     written,
     chartValues: values.set,
+    hasNatsCluster: values['nats-cluster'],
     shrinks: values.shrink,
     isOnlyEdits: values.plans,
     hasBlackouts: values.blackouts,
-    sharesFaults: ['node-pool', 'node-incidents'].includes(values.scenario ?? '') && files.length === 0,
+    sharesFaults:
+      ['node-pool', 'node-incidents', 'workers'].includes(values.scenario ?? '') && files.length === 0,
     where: values.sandbox ? 'sandbox' : values.running ? 'running' : 'nodes',
   };
 }

@@ -249,6 +249,18 @@ export const scenarios: Record<string, Scenario> = {
     },
   ],
 
+  /** For `--set size=replicated`. The clusters of `--parallel` share the workers, which come, go and die during each operation. */
+  workers(engine, mode) {
+    const { more, back } = sizesOf(engine, mode);
+    const rounds = [
+      [change(more), change(back)],
+      [quorate('restart KEY --yes'), settle],
+      [...onLeader('delete-pod'), { do: 'backup' }, settle],
+    ];
+    const steps = rounds.flatMap((each) => [{ do: 'churn-workers' }, ...each, { do: 'check-workers' }]);
+    return [{ start: timedStart(engine.name), steps: [...steps, quorate('workers')] }];
+  },
+
   'network-volumes': (engine) => [{ start: onClass(engine, 'network'), steps: nodeLost(true) }],
 
   /** An App's members are never replaced. */

@@ -12,6 +12,7 @@ import { execute } from '../../kubernetes/nodes.ts';
 import { measureAgentCost } from './agent-cost.ts';
 import { Contest, type Contestant } from './measure.ts';
 import { otherDrivers } from './other-drivers.ts';
+import { measureOwnNode, toOwnNode } from './own-node.ts';
 import { cellOf, median, secondsOf, withRow } from './table.ts';
 
 /** `npm run bench -- failover`, on four nodes that are up. */
@@ -81,7 +82,12 @@ function chosen<Value>(variable: string, all: Record<string, Value>): [string, V
 }
 
 const chosenClusters = chosen('LIFE', clusters);
-const chosenFaults = chosen('FAULTS', { ...events, none: 'The cost of the node agent' });
+const chosenFaults = chosen('FAULTS', {
+  ...events,
+  none: 'The cost of the node agent',
+  'own-node': 'With Quorate',
+});
+const isChosen = (fault: string): boolean => chosenFaults.some(([name]) => name === fault);
 const chosenEvents = chosenFaults.filter(([name]) => name in events);
 
 type Take = (step: Step) => Promise<void>;
@@ -135,19 +141,35 @@ const kubectl = (...args: string[]) => execute('kubectl', '--kubeconfig', site.b
 
 async function onCluster(
   name: string,
-  cluster: Omit<History, 'steps'>,
+  cluster: Omit<History, 'steps'> & Partial<History>,
   improvise: (run: Run, take: Take) => Promise<void>,
 ): Promise<void> {
   if (stop.signal.aborted) return;
-  const [history, folder] = [{ ...cluster, steps: [] }, `.quorate/explore/failover-${name}`];
+  const [history, folder] = [{ steps: [], ...cluster }, `.quorate/explore/failover-${name}`];
   const outcome = await play(history, { site, folder, signal: stop.signal, improvise });
   console.log(summaryOf({ title: name, history, outcome, folder, flags: '' }));
   if (!hasPassed({ history, outcome })) process.exitCode = 1;
 }
 
 // The value also makes Quorate poll etcd's members more often.
-if (chosenFaults.length > chosenEvents.length)
+if (isChosen('none'))
   await onCluster('node-agent', { engine: 'etcd' }, async (run) => console.log(await measureAgentCost(run)));
+
+// The clients of the other engines need no Quorate to follow a failover.
+for (const [name, [row, cluster]] of isChosen('own-node') ? chosenClusters : []) {
+  if (!['postgres', 'mysql', 'redis'].includes(name)) continue;
+  // These steps also place a member on Quorate's node. The pooler has a row of its own above.
+  const history = {
+    ...cluster,
+    ...(name === 'postgres' && { start: {} }),
+    steps: [toOwnNode, { do: 'settle' }],
+  };
+  await onCluster(`${name}-own-node`, history, async (run, take) => {
+    const cells = [row, 'Power loss of a node', ...(await measureOwnNode(run, take, repeats))];
+    console.log(cells.join(' | '));
+    if (repeats === 3) writeFileSync(page, withRow(readFileSync(page, 'utf8'), cells));
+  });
+}
 
 // Quorate and the applications have a node without members.
 const ownNode = await kubectl(

@@ -24,6 +24,7 @@ export const checkOf = {
   'needless-failover': 7,
   'needless-restart': 7,
   'needless-replacement': 7,
+  'done-twice': 7,
   'plan-misses': 8,
   'plan-invents': 8,
   'exit-code-untrue': 8,

@@ -18,6 +18,7 @@ export const commandLines = {
     'why pod/MEMBER',
     'incidents KEY --last --markdown',
     'usage',
+    'workers',
     'plan --file -',
     'plan --delete KEY',
     'recover KEY',

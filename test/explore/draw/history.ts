@@ -146,6 +146,17 @@ function drawRound(drawing: Drawing): Step[] {
       () => [{ do: 'close-window' }, { do: 'edit', spec: random.pick(ofPod).spec }, { do: 'backup' }, ...end],
     ],
     [1, () => [{ do: 'change', spec: random.pick(ofPod).spec }, { do: 'compare' }]],
+    [
+      reaches.includes('nodes') && 1,
+      () => [
+        ...[
+          { do: 'churn-workers' },
+          { do: 'change', spec: random.pick(ofPod).spec },
+          { do: 'check-workers' },
+        ],
+        { do: 'compare' },
+      ],
+    ],
     [1, () => [{ do: 'recreate' }, { do: 'compare' }]],
     [reaches.includes('pod') && start['persistence'] !== false && 2, () => drawDisaster(drawing)],
     [

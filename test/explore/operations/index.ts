@@ -17,6 +17,7 @@ import { secrets } from './secrets.ts';
 import { staging } from './staging.ts';
 import { changeUserPassword } from './users.ts';
 import { waits } from './waits.ts';
+import { workers } from './workers.ts';
 
 /** What a step can do, by its name. */
 export const operations: Record<string, Operation> = {
@@ -32,6 +33,7 @@ export const operations: Record<string, Operation> = {
   ...adoption,
   ...faults,
   ...incidents,
+  ...workers,
   'change-user-password': changeUserPassword,
   'planned-edit': plannedEdit,
   'hang-backup': hangBackup,

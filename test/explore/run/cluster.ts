@@ -67,14 +67,15 @@ export class Cluster {
     return serviceHosts(services as KubeObject[], this.pods as KubeObject[], this.namespace);
   }
 
-  /** The node of Quorate's main pod, or of its NATS. */
+  /** The node of Quorate's main pod, or of its NATS, or of its Redis. */
   async locateQuorate(): Promise<string> {
     const { bench } = this.place;
     const { items } =
       bench.kubernetes === 'real'
         ? await this.kube.list(resourceTypes.pod, { namespace: bench.operatorNamespace })
         : { items: [] };
-    const main = (items as Seen[]).find(({ metadata }) => /(operator|nats)-0$/.test(metadata.name));
+    const named = (pattern: RegExp) => (items as Seen[]).find(({ metadata }) => pattern.test(metadata.name));
+    const main = named(/(operator|nats)-0$/) ?? named(/redis-0$/);
     if (!main) throw new Error('Quorate has no main pod');
     this.#quorateNode = nodeOf(main);
     return this.#quorateNode;

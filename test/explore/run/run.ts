@@ -186,7 +186,7 @@ export class Run {
     const env = {
       ...process.env,
       KUBECONFIG: isPasted ? bench.kubeconfig : kubectl.kubeconfigPath,
-      NATS_URL: bench.kubernetes === 'sandbox' ? bench.natsUrl : undefined,
+      NATS_URL: bench.natsUrl,
     };
     const result = await new Promise<Ended>((resolve) => {
       const { stdin } = execFile(

@@ -17,6 +17,7 @@ import {
 } from '../../kubernetes/registry.ts';
 import { installForTests, installFromDebian } from '../../support/install.ts';
 import { applicationPods } from './application-pods.ts';
+import { natsClusterValues, startNatsCluster } from './nats-cluster.ts';
 
 /** A Kubernetes with Quorate on it. */
 export interface Site {
@@ -42,7 +43,7 @@ export async function openSandbox(engines: string[]): Promise<Site> {
 const nodeAgent = ['nodeAgent.enabled=true', 'nodeAgent.namespace=kube-system'];
 
 /** The four nodes, which must be up. It never uses KUBECONFIG, which may name a Kubernetes that matters. */
-export async function openNodes(chartValues: string[] = []): Promise<Site> {
+export async function openNodes(chartValues: string[] = [], hasNatsCluster = false): Promise<Site> {
   const kubeconfig = await variableOf('KUBECONFIG');
   if (!existsSync(kubeconfig)) throw new Error('the four nodes are not up: leave out --running');
   process.env['PATH'] = await variableOf('PATH');
@@ -53,10 +54,13 @@ export async function openNodes(chartValues: string[] = []): Promise<Site> {
     `image.repository=${repository}`,
     `image.pullSecrets[0].name=${pullSecret.metadata.name}`,
   ];
+  const natsUrl = hasNatsCluster ? await startNatsCluster(kubectl) : undefined;
   const options = readOptions(
     [
       '--chart-defaults',
-      ...[...fromRegistry, ...nodeAgent, ...chartValues].flatMap((value) => ['--set', value]),
+      ...[...fromRegistry, ...nodeAgent, ...(natsUrl ? natsClusterValues : []), ...chartValues].flatMap(
+        (value) => ['--set', value],
+      ),
     ],
     {},
   );
@@ -74,6 +78,7 @@ export async function openNodes(chartValues: string[] = []): Promise<Site> {
       image: privateImage,
       pullSecret,
       nextImage: undefined,
+      natsUrl,
     },
     dns: await variableOf('CONTROL_IP'),
     stop: async () => undefined,
