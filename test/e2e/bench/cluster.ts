@@ -7,8 +7,12 @@ import { dumpRedis } from './redis-dump.ts';
 const selectorOf = (component: string) =>
   `app.kubernetes.io/name=quorate,app.kubernetes.io/component=${component}`;
 
-/** Quorate as the chart has installed it in a namespace, with its bundled NATS and Redis. */
-export async function clusterOperator(kubectl: Kubectl, namespace: string): Promise<Operator> {
+/** Quorate as the chart has installed it in a namespace, with its bundled Redis. Its NATS is bundled too, unless there is a `natsUrl`. */
+export async function clusterOperator(
+  kubectl: Kubectl,
+  namespace: string,
+  natsUrl?: string,
+): Promise<Operator> {
   const here = ['--namespace', namespace];
 
   // With `size: small` one pod is all three services.
@@ -42,7 +46,7 @@ export async function clusterOperator(kubectl: Kubectl, namespace: string): Prom
   }
 
   return {
-    natsUrl: await serviceUrl('nats'),
+    natsUrl: natsUrl ?? (await serviceUrl('nats')),
     async dumpRedis() {
       if (!small) return dumpRedis(await serviceUrl('redis'));
       // No other pod may connect to it. Its append-only files have every write.

@@ -72,7 +72,7 @@ async function enter(bench: Bench, namespace: string, ends: Ends): Promise<Omit<
   // Kubernetes rejects pods until the service account exists.
   await until(`${namespace} has its service account`, () => kubectl.get('serviceaccount', 'default'));
   if (bench.pullSecret) await kubectl.feed('create', bench.pullSecret);
-  const operator = await clusterOperator(kubectl, bench.operatorNamespace);
+  const operator = await clusterOperator(kubectl, bench.operatorNamespace, bench.natsUrl);
   return { ...place, node: agentNode(kubectl), operator };
 }
 
