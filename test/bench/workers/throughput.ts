@@ -5,11 +5,13 @@ import { type Costs, costsOf, type Setting } from './setting.ts';
 
 /** Reconciles of healthy clusters, while the queue is never empty. Each is triggered by an event, and so is recorded. */
 
-/** Few enough that all of them wait in the queue, and none is polled. */
-export const busyClusters = 400;
+/** The fleet grows with the workers. Otherwise the health polls would take most of one worker's CPU, and little of eight workers'. */
+const clustersPerWorker = 50;
+/** Until V8 has compiled the code of a reconcile in each new worker. */
+const warmUpMs = (workers: number): number => 10_000 + 4000 * workers;
 
 /** Each reconcile makes the benchmark annotate its cluster, which triggers the next. */
-export async function whileBusy<Result>({ fleet }: Setting, work: () => Promise<Result>): Promise<Result> {
+async function whileBusy<Result>({ fleet }: Setting, work: () => Promise<Result>): Promise<Result> {
   const annotate = ({ place }: Servers): unknown =>
     fleet.store.update(clusterType, place.namespace, place.name, ({ metadata, ...resource }) => ({
       ...resource,
@@ -27,8 +29,31 @@ export async function whileBusy<Result>({ fleet }: Setting, work: () => Promise<
   }
 }
 
-export async function measureThroughput(setting: Setting): Promise<Costs> {
-  // Until the reconciles that began under other conditions have ended.
-  await sleep(3000);
-  return costsOf(setting.stand, () => sleep(15_000));
+async function measureThroughput(setting: Setting, workers: number, millicores?: number): Promise<Costs> {
+  await setting.scaleWorkers(workers);
+  await setting.untilSettled();
+  return whileBusy(setting, async () => {
+    await sleep(warmUpMs(workers));
+    setting.limitWorkers(millicores);
+    // Until the reconciles that began without the limit have ended.
+    await sleep(3000);
+    return costsOf(setting.stand, () => sleep(15_000));
+  });
+}
+
+/** `workerCounts` ascend. `unlimited` is one worker without a CPU limit. */
+export async function measureThroughputs(
+  setting: Setting,
+  workerCounts: readonly number[],
+  millicores: number,
+): Promise<{ throughputs: Costs[]; unlimited: Costs }> {
+  await setting.growTo(clustersPerWorker);
+  const unlimited = await measureThroughput(setting, 1);
+  const throughputs: Costs[] = [];
+  for (const count of workerCounts) {
+    setting.limitWorkers();
+    await setting.growTo(clustersPerWorker * count);
+    throughputs.push(await measureThroughput(setting, count, millicores));
+  }
+  return { throughputs, unlimited };
 }

@@ -1,12 +1,11 @@
 import { readFileSync, writeFileSync } from 'node:fs';
-import { setTimeout as sleep } from 'node:timers/promises';
 import type { ProgramPaths } from '../../../services/cli/toolchain/programs.ts';
 import { summary } from '../report.ts';
 import { loseCrowdedNode, loseLonePrimary } from './node-loss.ts';
 import { measureRealCluster } from './real-servers.ts';
 import { chartFor, type Results, tablesFor } from './results.ts';
 import { openSetting, type Setting } from './setting.ts';
-import { busyClusters, measureThroughput, whileBusy } from './throughput.ts';
+import { measureThroughputs } from './throughput.ts';
 
 /** `npm run bench -- workers`. It writes the tables and the chart of the manual's page. */
 
@@ -17,8 +16,6 @@ const workerCounts = [1, 2, 4, 8];
 /** Eight workers have one core, and all else has the other. */
 const millicores = 125;
 const fleetSize = 2000;
-/** Until V8 has compiled the code of a reconcile in each of eight workers. */
-const warmUpMs = 40_000;
 
 type Log = (line: string) => void;
 
@@ -28,31 +25,13 @@ async function measureLoneFailover(setting: Setting): Promise<number> {
   return summary(pausesMs)[1] ?? Number.NaN;
 }
 
-async function measureThroughputs(
-  setting: Setting,
-  log: Log,
-): Promise<Pick<Results, 'throughputs' | 'unlimited'>> {
-  await setting.growTo(busyClusters);
-  await setting.scaleWorkers(Math.max(...workerCounts));
-  return whileBusy(setting, async () => {
-    await sleep(warmUpMs);
-    const throughputs: Results['throughputs'] = [];
-    for (const count of workerCounts.toReversed()) {
-      log(`… the throughput of ${count} workers`);
-      await setting.scaleWorkers(count, millicores);
-      throughputs.unshift(await measureThroughput(setting));
-    }
-    await setting.scaleWorkers(1);
-    return { throughputs, unlimited: await measureThroughput(setting) };
-  });
-}
-
 async function measureFleet(programs: ProgramPaths, log: Log): Promise<Omit<Results, 'realMillicores'>> {
   await using opened = new AsyncDisposableStack();
   const setting = await openSetting(opened, programs);
   log('… a lone failover');
   const loneMs = await measureLoneFailover(setting);
-  const ofThroughput = await measureThroughputs(setting, log);
+  log('… the throughput');
+  const ofThroughput = await measureThroughputs(setting, workerCounts, millicores);
   await setting.growTo(fleetSize);
   async function loseNodeWith(count: number, limit?: number) {
     await setting.scaleWorkers(count);
