@@ -51,6 +51,9 @@ export const withTimers = <Result>(timers: Timers, run: () => Result): Result =>
 /** Those of the running reconcile. A health poll, a forecast and a simulation have none, and know only what their process has seen. */
 export const currentTimers = (): Timers | undefined => current.getStore();
 
-/** See `Timers.lastedMs`. */
+/**
+ * How long `what` has held, whichever workers have run the reconciles. Call it in each reconcile in which it holds. `knownMs` is how long
+ * this process has seen it.
+ */
 export const lastedMs = (what: string, knownMs: number): number =>
   currentTimers()?.lastedMs(what, knownMs) ?? knownMs;

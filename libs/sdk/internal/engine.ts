@@ -26,6 +26,6 @@ export { readCertificates, secretReader } from '../../members/tls/read.ts';
 export type { SettingAnswer, SettingChange, SettingVerdict } from '../../reconciler/contract.ts';
 export { withDeadline } from '../../reconciler/deadline.ts';
 export { withoutSecrets } from '../../reconciler/quoted-secrets.ts';
-export { currentTimers, lastedMs } from '../../reconciler/timers.ts';
+export { currentTimers } from '../../reconciler/timers.ts';
 export * from '../engine.ts';
 export * from './plan.ts';

@@ -1,5 +1,4 @@
-import { expiring } from '../../../sdk/engine.ts';
-import { lastedMs } from '../../../sdk/internal/engine.ts';
+import { expiring, lastedMs } from '../../../sdk/engine.ts';
 import type { StuckStream } from '../rules.ts';
 
 /** An election and a short lag end well within this time. */
