@@ -98,7 +98,8 @@ export function manageSlots(options: {
           concurrency,
           Math.max(fewestSlots, Math.floor(0.75 * worker.concurrency)),
         );
-      const hasStarted = await takeExtra(loop === 'partly idle' ? limitsWhileIdle : limitsWhileBusy).catch(onError);
+      const limits = loop === 'partly idle' ? limitsWhileIdle : limitsWhileBusy;
+      const hasStarted = await takeExtra(limits).catch(onError);
       if (!hasStarted) await wait(askEveryMs, signal);
     }
   }

@@ -54,7 +54,10 @@ test('segments are kept for a week and in a twentieth of the volume, and the log
   function logAfter(id: number): string {
     writeFileSync(join(cwd, `commitlog/CommitLog-7-${id}.log`), headless);
     const onSmallVolume = `stat() { echo 1000000; }\n${script('libs/engines/cassandra/pod/commit-log.sh')}`;
-    const { status, stderr } = spawnSync('bash', ['--norc', '-euc', onSmallVolume], { cwd, encoding: 'utf8' });
+    const { status, stderr } = spawnSync('bash', ['--norc', '-euc', onSmallVolume], {
+      cwd,
+      encoding: 'utf8',
+    });
     assert.deepEqual([status, readdirSync(join(cwd, 'commitlog'))], [0, []]);
     return stderr;
   }

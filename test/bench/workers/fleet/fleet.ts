@@ -105,11 +105,11 @@ export async function startFleet(directory: string) {
     }
   }
   const { signal } = new AbortController();
-  const serve = (socket: Socket): void =>
-    onLines<Call>(socket, async (call) => {
-      const reply = await answer(call);
-      if (reply) setTimeout(sendLine, memberDelayMs, socket, reply);
-    });
+  async function replyTo(socket: Socket, call: Call): Promise<void> {
+    const reply = await answer(call);
+    if (reply) setTimeout(sendLine, memberDelayMs, socket, reply);
+  }
+  const serve = (socket: Socket): void => onLines<Call>(socket, (call) => void replyTo(socket, call));
   const members = createServer({ noDelay: true }, serve).listen(0, '127.0.0.1');
   await once(members, 'listening');
 

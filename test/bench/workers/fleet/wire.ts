@@ -55,7 +55,7 @@ export function connectThrough(port: number): Connect {
           else resolve(value);
         };
         const timer = setTimeout(end, timeoutMs, {
- id,
+          id,
           error: { code: 'POSTGRES_UNREACHABLE', detail: `${ip}: timeout` },
         });
         awaited.set(id, end);
