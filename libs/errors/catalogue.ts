@@ -257,6 +257,16 @@ export const catalogue = {
     'the object is missing from the backup storage',
     'The backup may have been deleted. Use another one.',
   ),
+  PARTIAL_RESTORE_BUSY: entry(
+    true,
+    'other sessions keep the database or table from being exchanged',
+    'It is retried. End the long transactions that use it.',
+  ),
+  PARTIAL_RESTORE_REFUSED: entry(
+    false,
+    'the database or table was left as it is',
+    'Remove the cause, and create another Restore.',
+  ),
   RESTORE_REFUSED: entry(
     false,
     'the database does not accept the content of the backup',

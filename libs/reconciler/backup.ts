@@ -1,5 +1,6 @@
 import type { Readable } from 'node:stream';
 import type { ContentsDriver } from './contents.ts';
+import type { PartialDriver } from './partial.ts';
 import type { SourceDriver } from './source.ts';
 
 /**
@@ -76,6 +77,16 @@ export interface BackupDriver {
   source?(): Promise<SourceDriver>;
   /** Reads the data for comparisons. Loaded only where one runs. */
   contents?(): Promise<ContentsDriver>;
+  /** Restores one database or table into a running cluster. Loaded only by the pod that does. */
+  partial?(): Promise<PartialDriver>;
+  /** Backups of the type `dump`, if `copy` makes none. The archived log does not continue them. */
+  dump?: {
+    /** Whether a server of this version has no other type. */
+    isOnlyType(version: string): boolean;
+    copy(hosts: string[], access: BackupAccess): Promise<OpenBackup>;
+  };
+  /** The binaries that `dump` and `partial` run, and a shell statement that puts them on the PATH of the database's image. */
+  tools?: { names: string[]; setup: string };
   /** Whether a server of the version `running` can restore a backup of the version `taken`. By default it can. */
   canRestore?(taken: string, running: string): boolean;
   /** For a backup that is one file in a format that other tools use: its name and integrity check. */

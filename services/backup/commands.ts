@@ -37,6 +37,7 @@ import { awaitIsolation } from './isolate.ts';
 import { readManifest } from './manifests.ts';
 import { awaitMemberNames } from './member-names.ts';
 import { markNeeded } from './needed.ts';
+import { restorePart, searchArchive } from './partial-commands.ts';
 import { serveProgress } from './progress.ts';
 import { partsOf, type Reading, verifyBackup } from './read.ts';
 import { fetchLog, findLog, verifyLog } from './read-log.ts';
@@ -79,6 +80,10 @@ export const commands: Record<string, Command> = {
   compare: compareWithSource,
   /** Looks for the newest backup. */
   find,
+  /** Runs one task of a partial restore. */
+  partial: (signal) => unlessStalled(restorePart(signal), ioBytes, forDatabase),
+  /** Lists the drops in the archive. */
+  drops: (signal) => unlessStalled(searchArchive(signal)),
 };
 
 /** How long each waits for the store. A backup holds a lease and a snapshot, and its next attempt reuses its chunks. */

@@ -80,11 +80,11 @@ export async function deleteOld({ job, store, signal }: Old, earlier: string[] =
     if (unread) return { deleted, trouble: unread.slice(0, 500) };
     // Only a cluster with a schedule has an archive.
     if (job.owner === 'manual') return { deleted };
-    const bases = complete.filter(
-      ({ folder, manifest }) => manifest.logFile !== undefined && !deleted.includes(folder),
-    );
+    const left = complete.filter(({ folder }) => !deleted.includes(folder));
+    const bases = left.filter(({ manifest }) => manifest.logFile !== undefined);
+    const begun = left.filter((each) => bases.includes(each) || each.manifest.isDump);
     // The first backup of a slow schedule may still be running, and needs the archive since its start.
-    if (job.schedules?.some(({ name }) => !bases.some((each) => scheduleOf(each) === name)))
+    if (job.schedules?.some(({ name }) => !begun.some((each) => scheduleOf(each) === name)))
       return { deleted };
     const offsite = job.to.claim ? undefined : lastWithoutSnapshots(bases, stretches);
     const needsArchive = async (folder: string) =>

@@ -8,13 +8,17 @@ import { entriesIn, mountedTls } from './secrets.ts';
 
 /** What the pod provides: the job in a variable, and credentials in mounted Secrets. */
 
-export function accessFor({ tls }: Pick<BackupJob, 'tls'>, signal: AbortSignal): BackupAccess {
-  const passwords = entriesIn(folders.password);
+export function accessFor(
+  { tls }: Pick<BackupJob, 'tls'>,
+  signal: AbortSignal,
+  mounted: { password: string; tls: string } = folders,
+): BackupAccess {
+  const passwords = entriesIn(mounted.password);
   return {
     // Backups use the members' password, if there is one.
     password: passwords['members'] ?? passwords['password'],
     clientPassword: passwords['password'],
-    tls: tls && mountedTls(folders.tls, tls),
+    tls: tls && mountedTls(mounted.tls, tls),
     signal,
   };
 }

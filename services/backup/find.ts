@@ -24,7 +24,7 @@ export async function findNewest(job: Finding, store: Store, signal: AbortSignal
   const all = newestFirst(attempts.flat());
   const withoutSnapshots = all.filter((each) => !isSnapshotFolder(each));
   // A standby is elsewhere, where the snapshots are not. It replays the archive from any backup.
-  const folder = await firstComplete(store, replays ? all : withoutSnapshots, signal);
+  const folder = await newestUsable({ store, signal }, replays ? all : withoutSnapshots, replays);
   if (folder === undefined && (await firstComplete(store, all.filter(isSnapshotFolder), signal)))
     throw new QuorateError(
       'SNAPSHOT_MISSING',
@@ -56,9 +56,38 @@ export async function findNewest(job: Finding, store: Store, signal: AbortSignal
         `the newest backup is ${folder}, which reaches ${isoSeconds(endMs)}. It lacks what was written after ${other.newest ?? `the start of ${cluster}`}, until ${isoSeconds(other.lastMs)}`,
       );
   }
-  const older = point.snapshots && (await firstComplete(store, withoutSnapshots, signal));
+  const older = point.snapshots && (await newestUsable(archive, withoutSnapshots, replays));
   const fallback = older ? await fallbackOf(job, archive, older, endMs) : undefined;
   return { ...point, ...(fallback && { fallback }) };
+}
+
+/** No archive continues a dump. So an older backup is better if its archive reaches further, and a standby needs one. */
+async function newestUsable(
+  archive: Archive,
+  folders: string[],
+  replays: boolean,
+): Promise<string | undefined> {
+  const { store, signal } = archive;
+  let dump: { folder: string; takenAtMs: number } | undefined;
+  for (const folder of folders) {
+    if (!(await firstComplete(store, [folder], signal))) continue;
+    // The caller reports a damaged manifest, unless it is older than a dump.
+    const manifest = await readManifest(store, folder, signal).catch((error: unknown) =>
+      isError(error, 'BACKUP_DAMAGED') ? undefined : Promise.reject(error),
+    );
+    if (manifest?.isDump) dump ??= { folder, takenAtMs: Date.parse(manifest.takenAt) };
+    else if (!dump || !replays) return folder;
+    else {
+      const log = manifest && (await logSince(archive, dirname(folder), manifest));
+      return log && log.last.untilMs > dump.takenAtMs ? folder : dump.folder;
+    }
+  }
+  if (dump && !replays)
+    throw new QuorateError(
+      'LOG_MISSING',
+      `${dump.folder} and all older backups are dumps, from which no standby can start`,
+    );
+  return dump?.folder;
 }
 
 /** The backup, with all of the archive that continues it. */

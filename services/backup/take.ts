@@ -43,9 +43,18 @@ function copyFor({ job, copying, password, tls, foreign, signal }: Taking): Prom
   const access = { password, tls, foreign, signal };
   const reader = job.isAlone ? copying.survivor : copying.volume;
   if (job.volumeOf && reader) return reader.copy(job.volumeOf, folders.volume, access);
+  if (job.type === 'dump' && !copying.dump)
+    throw new QuorateError(
+      'CONFIG_INVALID',
+      `${job.engine} has no backups of the type dump: change spec.type`,
+    );
+  if (job.type === 'dump' && copying.dump) return copying.dump.copy(job.hosts, access);
   const hasBoth = copying.copyFiles ?? copying.volume;
   if (job.type === 'logical' && !hasBoth && copying.snapshots)
-    throw new QuorateError('CONFIG_INVALID', `${job.engine} has no logical backups: remove spec.type`);
+    throw new QuorateError(
+      'CONFIG_INVALID',
+      `${job.engine} has no logical backups: ${copying.dump ? 'use the type dump' : 'remove spec.type'}`,
+    );
   if (job.type && !hasBoth && !copying.snapshots)
     throw new QuorateError('CONFIG_INVALID', `${job.engine} has only one type of backup: remove spec.type`);
   if (job.databases) return databasesOf(copying, job.engine).copy(job.hosts, job.databases, access);
@@ -105,6 +114,7 @@ async function takeOnce(taking: Taking): Promise<Taken> {
     sizeBytes,
     storedBytes,
     ...(snapshots && { snapshots }),
+    ...(job.type === 'dump' && { isDump: true }),
     ...tidied,
     ...(await survey(taking, hasMetDamage)),
   };
@@ -177,6 +187,7 @@ async function takeChunks(
       ...{ cluster, version, takenAt, endedAt, isEncrypted, ...written },
       ...(counts && { counts }),
       ...(logFile !== undefined && { logFile }),
+      ...(job.type === 'dump' && { isDump: true }),
       ...(keep !== undefined && { keep }),
       ...(owner && { owner }),
       ...(ownKeep !== undefined && { ownKeep }),

@@ -1,4 +1,4 @@
-import type { Counts } from '../../reconciler/backup.ts';
+import type { BackupDriver, Counts } from '../../reconciler/backup.ts';
 import type { Answer } from '../../reconciler/contract.ts';
 import type { BackupDestination, BackupMethod } from '../spec/backup.ts';
 import type { CertificateFiles } from '../state/tls.ts';
@@ -15,6 +15,7 @@ import type {
   Taken,
   Upkeep,
 } from './job.ts';
+import type { PartialReport } from './partial/job.ts';
 import type { SnapshotVolume } from './snapshots/names.ts';
 import type { SnapshotFact, SnapshotRecord } from './snapshots/objects.ts';
 import type { StoredBackup } from './state.ts';
@@ -81,6 +82,8 @@ export interface ClusterFact {
   upkeep?: Upkeep;
   /** Only for a Backup. Absent in the records of earlier releases. */
   traits?: ClusterTraits;
+  /** Its version has only backups of the type `dump`. */
+  hasOnlyDumps?: true;
   /** Its reconciliation is paused. */
   isPaused?: true;
   /** The names of its members that are ready. */
@@ -117,6 +120,8 @@ export interface CopiedProgram {
   image: string;
   /** See `programOf` of `Copying`. */
   variables?: object[];
+  /** These are copied in its place. */
+  tools?: BackupDriver['tools'];
 }
 
 export interface BackupPodFact {
@@ -140,6 +145,8 @@ export interface BackupPodFact {
   at?: string;
   /** The newest backup at a destination. */
   found?: Found;
+  /** What a pod of a partial restore has done. */
+  partial?: PartialReport;
   failed: Failed | null;
   /** Why it is not running, as Kubernetes reports it. */
   trouble: string | null;

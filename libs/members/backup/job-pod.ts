@@ -6,6 +6,7 @@ import { madeForAnnotation } from '../objects/made-with.ts';
 import { readAs } from '../state/annotation.ts';
 import type { BackupPodFact } from './facts.ts';
 import { dataRead, failed, found, taken, verified } from './job.ts';
+import { partialReport } from './partial/job.ts';
 import { ownContainer } from './pod.ts';
 
 /** Reads the state of a backup, restore or drill pod. */
@@ -123,6 +124,7 @@ function podFact(pod: KubeObject): BackupPodFact {
     ...(needs && { needs }),
     ...read,
     ...(newest && { found: newest }),
+    ...(phase === 'Succeeded' && readAs(partialReport, words)),
     failed: phase === 'Failed' ? readAs(failed, words) : null,
     trouble: unscheduled ?? held ?? null,
     ...(phase === 'Pending' && !scheduled && !specOf(pod).nodeName && { isUnscheduled: true }),

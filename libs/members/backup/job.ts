@@ -102,7 +102,7 @@ export const backupJob = backupSource.extend({
   /** It shares chunks, even if the store cannot tell that they last. */
   isIncremental: z.literal(true).optional(),
   /** Only if the user chose one. */
-  type: z.enum(['physical', 'logical', 'snapshot']).optional(),
+  type: z.enum(['physical', 'logical', 'snapshot', 'dump']).optional(),
   /** The member whose PVC is mounted, see `BackupDriver.volume`. */
   volumeOf: z.string().optional(),
   /** Excluded from a numeric `keep`. */
@@ -161,6 +161,8 @@ export type CompareJob = z.infer<typeof compareJob>;
 export const readJob = members.extend({
   backup: backupSource.optional(),
   queries: z.array(drillQuery).optional(),
+  /** Its version has only backups of the type `dump`. */
+  isDump: z.literal(true).optional(),
 });
 
 export type ReadJob = z.infer<typeof readJob>;
@@ -262,6 +264,8 @@ export const taken = z.object({
   damage: z.string().optional(),
   /** A member whose data could not be backed up. */
   damagedMember: z.string().optional(),
+  /** The archived log does not continue it. */
+  isDump: z.literal(true).optional(),
   /** The earliest time from which PITR is possible up to now. */
   pitrSince: z.string().optional(),
 });

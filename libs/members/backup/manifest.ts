@@ -18,6 +18,8 @@ const shared = z.object({
   counts: counts.optional(),
   /** See `OpenBackup`. */
   logFile: z.string().optional(),
+  /** It has the type `dump`, so the archive never continues it. */
+  isDump: z.literal(true).optional(),
   keep: keepSchema.optional(),
   /** Absent without `keep`, and in the backups of 0.3.0 and earlier. */
   owner: retentionOwner.optional(),

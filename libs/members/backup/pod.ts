@@ -41,6 +41,7 @@ import {
   type VerifyJob,
 } from './job.ts';
 import type { Origin } from './origin.ts';
+import type { DropsJob, PartialJob } from './partial/job.ts';
 
 /** The pods that access the backup storage. Pure. */
 
@@ -51,8 +52,30 @@ export interface JobPod {
   metadata: ObjectMeta;
   image: string;
   /** What is done, see services/backup. */
-  command: 'take' | 'verify' | 'reach' | 'load' | 'fill' | 'read' | 'log' | 'source' | 'find' | 'compare';
-  job: BackupJob | VerifyJob | LoadJob | FillJob | ReadJob | LogJob | SourceJob | FindJob;
+  command:
+    | 'take'
+    | 'verify'
+    | 'reach'
+    | 'load'
+    | 'fill'
+    | 'read'
+    | 'log'
+    | 'source'
+    | 'find'
+    | 'compare'
+    | 'partial'
+    | 'drops';
+  job:
+    | BackupJob
+    | VerifyJob
+    | LoadJob
+    | FillJob
+    | ReadJob
+    | LogJob
+    | SourceJob
+    | FindJob
+    | PartialJob
+    | DropsJob;
   place: BackupDestination;
   /** Empty where it has no resource. */
   clusterName: string;
@@ -165,23 +188,25 @@ function securityContextOf(
 /** Readiness turns an archiving delay into a watch event. */
 const readinessProbe = { httpGet: { path: '/', port: progressPort }, periodSeconds: 5, timeoutSeconds: 5 };
 
-/** A frozen backup pod would keep its locks and transactions, in every database. Its end closes their connections. */
+/** A frozen pod would keep its locks and transactions, in every database. Its end closes their connections. */
+const endIfFrozen = {
+  // Node starts slowly on a node that is short of CPU.
+  startupProbe: { ...readinessProbe, periodSeconds: 2, failureThreshold: 300 },
+  livenessProbe: {
+    ...readinessProbe,
+    ...{ periodSeconds: 10, timeoutSeconds: 10, failureThreshold: 6, terminationGracePeriodSeconds: 1 },
+  },
+};
+
 const probes: Partial<Record<JobPod['command'], object>> = {
   log: { readinessProbe },
-  take: {
-    readinessProbe,
-    // Node starts slowly on a node that is short of CPU.
-    startupProbe: { ...readinessProbe, periodSeconds: 2, failureThreshold: 300 },
-    livenessProbe: {
-      ...readinessProbe,
-      ...{ periodSeconds: 10, timeoutSeconds: 10, failureThreshold: 6, terminationGracePeriodSeconds: 1 },
-    },
-  },
+  take: { readinessProbe, ...endIfFrozen },
+  partial: endIfFrozen,
 };
 
 /** It is copied with its shared libraries, so that it runs in any image. See program.ts. */
 const bringing = (
-  { name, image }: CopiedProgram,
+  { name, image, tools }: CopiedProgram,
   folder: { name: string; mountPath: string },
   { securityContext, resources }: ReturnType<typeof jobContainer>,
 ) => ({
@@ -191,7 +216,15 @@ const bringing = (
   securityContext,
   resources,
   volumeMounts: [folder],
-  command: ['sh', '-c', bring, 'bring', name, folder.mountPath],
+  command: tools
+    ? [
+        'sh',
+        '-c',
+        `${tools.setup}; for name; do sh -c "$0" bring "$name" ${folder.mountPath} || exit; done`,
+        bring,
+        ...tools.names,
+      ]
+    : ['sh', '-c', bring, 'bring', name, folder.mountPath],
 });
 
 const bring = script('libs/members/scripts/copy-program.sh');

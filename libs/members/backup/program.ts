@@ -15,12 +15,12 @@ const maxWords = 1000;
 
 /**
  * Streams the output of a binary copied from the database's image. It runs with its own loader and libraries, because
- * ours may be too old. The `settings` file exists while it runs. Throws if the binary or its `input` fails.
+ * ours may be too old. The `settings` file exists while it runs, or it gets them as variables. Throws if the binary or its `input` fails.
  */
 export async function* outputOf(
   program: string,
   args: string[],
-  settings: string,
+  settings: string | Record<string, string>,
   signal: AbortSignal,
   input?: Readable,
 ): AsyncGenerator<Buffer> {
@@ -31,8 +31,10 @@ export async function* outputOf(
   // A statically linked binary has no loader.
   const loader = readdirSync(folder).find((name) => /^ld-.*\.so/.test(name));
   const own = loader ? ['--library-path', folder, path] : [];
-  await writeFile(settingsFile, settings, { mode: 0o600 });
-  const running = spawn(loader ? join(folder, loader) : path, [...own, ...args], { signal });
+  const hasFile = typeof settings === 'string';
+  if (hasFile) await writeFile(settingsFile, settings, { mode: 0o600 });
+  const env = { ...process.env, ...(!hasFile && settings) };
+  const running = spawn(loader ? join(folder, loader) : path, [...own, ...args], { signal, env });
   // A program that exits before reading all input reports its own error.
   running.stdin.on('error', () => undefined);
   // It must not mistake truncated input for complete input.
@@ -53,6 +55,6 @@ export async function* outputOf(
   } finally {
     running.kill();
     input?.destroy();
-    await rm(settingsFile, { force: true });
+    if (hasFile) await rm(settingsFile, { force: true });
   }
 }

@@ -63,7 +63,7 @@ export interface CompleteBackup extends Pick<BackupSource, 'to' | 'folder'> {
   name: string;
   /** PITR can target this time, or a later one. */
   endedAt: string;
-  /** It has the cluster's own destination and key, so a restore can read the archive too. */
+  /** It has the cluster's own destination and key, and is no dump, so a restore can replay the archive on it. */
   isBesideArchive: boolean;
 }
 
@@ -80,6 +80,7 @@ export function completeBackups(
     if (!isOfIt || !state?.ended?.complete) return [];
     const { to, folder, ended } = state;
     const isBesideArchive =
+      !ended.complete?.isDump &&
       (spec.to === undefined || isDeepStrictEqual(spec.to, place?.to)) &&
       (spec.encryption === undefined || isDeepStrictEqual(spec.encryption, place?.encryption));
     return [{ name: backup.metadata.name, to, folder, endedAt: ended.at, isBesideArchive }];

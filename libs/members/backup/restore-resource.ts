@@ -2,8 +2,10 @@ import { z } from 'zod';
 import { type ResourceDefinition, resourceTypeOf } from '../../kube/definition.ts';
 import { observedStatus } from '../../reconciler/status.ts';
 import { backupDestination } from '../spec/backup.ts';
+import { objectName } from '../spec/tenants.ts';
+import { dropsRequest, dropsStatus, partRequest, partStatus } from './partial/resource.ts';
 
-export const restoreSpec = z.object({
+const fields = z.object({
   backup: z
     .string()
     .min(1)
@@ -43,6 +45,11 @@ export const restoreSpec = z.object({
   cluster: z
     .object({
       name: z.string().min(1).describe('Name of the target cluster.'),
+      namespace: objectName
+        .optional()
+        .describe(
+          'Namespace of the cluster, if it is another team\'s. That needs "database" or "listDrops", "of", and maxRestores in the cluster\'s spec.tenants.',
+        ),
       replace: z
         .boolean()
         .default(false)
@@ -70,6 +77,34 @@ export const restoreSpec = z.object({
       'Runs a restore test only. The backup is restored into a temporary cluster. After all its data has been ' +
         'read, the cluster and this Restore are deleted.',
     ),
+  database: partRequest.optional(),
+  listDrops: dropsRequest.optional(),
+});
+
+export const restoreSpec = fields.superRefine((spec, context) => {
+  const refuse = (path: string[], message: string): void =>
+    context.addIssue({ code: 'custom', path, message });
+  const { database, listDrops, cluster } = spec;
+  const field = database ? 'database' : 'listDrops';
+  if (!database && !listDrops) {
+    if (cluster.namespace !== undefined)
+      refuse(['cluster', 'namespace'], 'needs spec.database or spec.listDrops');
+    return;
+  }
+  if (database && listDrops) refuse(['listDrops'], 'cannot be combined with spec.database');
+  if (spec.drill) refuse(['drill'], `cannot be combined with spec.${field}`);
+  if (cluster.temporary) refuse(['cluster', 'temporary'], `cannot be combined with spec.${field}`);
+  if (cluster.replace)
+    refuse(
+      ['cluster', 'replace'],
+      `would replace the whole cluster: remove it${database ? ', and set spec.database.replace' : ''}`,
+    );
+  if (database?.replace && database.as !== undefined)
+    refuse(['database', 'as'], 'cannot be combined with spec.database.replace');
+  if (database && !(spec.of ?? spec.backup ?? spec.from))
+    refuse(['database'], 'needs spec.of, spec.backup or spec.from');
+  if (listDrops && spec.of?.name !== cluster.name)
+    refuse(['of'], 'must name the same cluster as spec.cluster');
 });
 
 export type RestoreSpec = z.infer<typeof restoreSpec>;
@@ -85,12 +120,14 @@ export const restoreResource = {
   plural: 'restores',
   singular: 'restore',
   shortNames: [],
-  description: 'Restores a backup into a cluster.',
+  description: 'Restores a backup into a cluster, or one of its databases or tables into a running cluster.',
   spec: restoreSpec,
   status: observedStatus(
     'Complete: the cluster serves the restored data. It stays False if the state is Failed.',
   ).extend({
     state: z.enum(states).optional().describe('State of the restore.'),
+    database: partStatus.optional(),
+    drops: dropsStatus.optional(),
   }),
   printerColumns: [
     { name: 'Backup', type: 'string', jsonPath: '.spec.backup', description: 'Source backup.' },
@@ -106,6 +143,20 @@ export const restoreResource = {
       type: 'date',
       jsonPath: '.metadata.creationTimestamp',
       description: 'Time since creation.',
+    },
+    {
+      name: 'Database',
+      type: 'string',
+      jsonPath: '.spec.database.name',
+      description: 'The only database that is restored.',
+      priority: 1,
+    },
+    {
+      name: 'Table',
+      type: 'string',
+      jsonPath: '.spec.database.table',
+      description: 'The only table that is restored.',
+      priority: 1,
     },
   ],
 } satisfies ResourceDefinition;

@@ -60,10 +60,10 @@ export type BackupDestination = z.infer<typeof backupDestination>;
 /** How a backup is made. A Backup's own values override those of its cluster. */
 export const backupMethod = z.object({
   type: z
-    .enum(['physical', 'logical', 'snapshot'])
+    .enum(['physical', 'logical', 'snapshot', 'dump'])
     .optional()
     .describe(
-      'Only for databases that have several, and their pages name the default. A physical backup copies the data files. A logical one is a dump: it restores more slowly, but also into other versions. A snapshot backup keeps the data in CSI VolumeSnapshots, which "encryption" does not cover.',
+      'Only for databases that have several, and their pages name the default. A physical backup copies the data files. A logical one is a dump: it restores more slowly, but also into other versions. The type dump is a logical backup without PITR. A snapshot backup keeps the data in CSI VolumeSnapshots, which "encryption" does not cover.',
     ),
   snapshotClassName: z
     .string()
@@ -233,6 +233,18 @@ export const backupOfTypes = (...types: NonNullable<BackupMethod['type']>[]) =>
         namedSchedule.extend({ type: z.enum(types).optional().describe('Defaults to backup.type.') }),
       ),
     })
+    .refine(
+      ({ continuous, type, schedule, schedules = [] }) =>
+        !continuous ||
+        [...(schedule === undefined ? [] : [type]), ...schedules.map((each) => each.type ?? type)].some(
+          (each) => each !== 'dump',
+        ) ||
+        (schedule === undefined && schedules.length === 0),
+      {
+        path: ['continuous'],
+        error: 'needs a schedule of another type than dump: the archive cannot be replayed on a dump',
+      },
+    )
     .describe('Backup settings.');
 
 export type ClusterBackup = z.infer<typeof clusterBackup> &

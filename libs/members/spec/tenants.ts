@@ -39,6 +39,15 @@ const ofUsers = z.object({
 
 const tenant = ofUsers.extend({
   maxDatabases: limit('Database'),
+  maxRestores: z
+    .number()
+    .int()
+    .min(0)
+    .max(10)
+    .optional()
+    .describe(
+      'How many restores of its databases and tables it may run at once. Each starts a scratch cluster of one member in this namespace. Defaults to none.',
+    ),
   maxTopics: limit('Topic'),
   maxPartitions: z
     .number()
@@ -62,7 +71,7 @@ const listOf = <Entry extends z.ZodType>(entry: Entry) =>
 
 export const tenantsWithUsers = listOf(ofUsers);
 export const tenantsWithDatabases = listOf(tenant.omit({ maxTopics: true, maxPartitions: true }));
-export const tenantsWithTopics = listOf(tenant.omit({ maxDatabases: true }));
+export const tenantsWithTopics = listOf(tenant.omit({ maxDatabases: true, maxRestores: true }));
 
 /** Adds `allow` and `limits` to one of those lists. Both have fields of the engine's users and databases. */
 export const tenantsAllowing = <Shape extends z.ZodRawShape>(

@@ -9,6 +9,17 @@ export {
   pollArchiver,
   pollLoader,
 } from '../../members/backup/observe.ts';
+export {
+  asideDatabase,
+  asideName,
+  busy,
+  isAsideName,
+  isStagingName,
+  narrowed,
+  refusal,
+  stagingName,
+  withSuffix,
+} from '../../members/backup/partial/names.ts';
 export { outputOf, settingsFile } from '../../members/backup/program.ts';
 export { changeName, endOfArchive, headerOf, paddingOf } from '../../members/backup/tar.ts';
 export { type MemberClient, queryOnce } from '../../members/client/member-client.ts';
@@ -18,6 +29,7 @@ export { resourceFact } from '../../members/observe/objects.ts';
 export { didYouMean, isNear, type SettingsCheck } from '../../members/observe/settings.ts';
 export { versionKeyOf } from '../../members/observe/users.ts';
 export type { TakeToken } from '../../members/source/handover.ts';
+export { hasPrefix } from '../../members/spec/tenants.ts';
 export { createObject, deleteObject, patchSeen } from '../../members/steps/actions/objects.ts';
 export { createRequest } from '../../members/steps/actions/requests.ts';
 export { recordState as recordStateAction } from '../../members/steps/actions/state.ts';
@@ -25,6 +37,7 @@ export { changeAccess } from '../../members/steps/actions/users.ts';
 export { readCertificates, secretReader } from '../../members/tls/read.ts';
 export type { SettingAnswer, SettingChange, SettingVerdict } from '../../reconciler/contract.ts';
 export { withDeadline } from '../../reconciler/deadline.ts';
+export type * from '../../reconciler/partial.ts';
 export { withoutSecrets } from '../../reconciler/quoted-secrets.ts';
 export { currentTimers } from '../../reconciler/timers.ts';
 export * from '../engine.ts';
