@@ -91,7 +91,7 @@ const fields = z.object({
   pgHba: pgHba.optional(),
   pooler: pooler.optional(),
   tls,
-  backup: backupOfTypes('physical', 'snapshot').optional(),
+  backup: backupOfTypes('physical', 'snapshot', 'dump').optional(),
   source: standbySource
     .safeExtend({ exclude: excluded.optional() })
     .describe(standbySource.description ?? '')

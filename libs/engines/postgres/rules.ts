@@ -81,7 +81,7 @@ export const postgresRules: Rules<PostgresSpec, PostgresStatus, Start> = {
   tie,
   role: (report) => (isMember(report) ? (report.value.isPrimary ? roles.primary : roles.replica) : undefined),
   lacksRoom: (report) => report.ok && report.value.lacksRoom === true,
-  whyNoBackup: ({ version }) => whyNoBackup(version),
+  whyNoBackup: ({ version }, type) => whyNoBackup(version, type),
   restoreLogin: `allow the role postgres to log in on the primary; the readiness probe then restores the role ${ownRole}. As any superuser, run: ALTER ROLE postgres LOGIN`,
   // The server itself reports which settings need a restart.
   takes: () => true,

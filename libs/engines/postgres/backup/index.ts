@@ -15,11 +15,12 @@ import { connectPostgres, type PostgresServer } from '../client/client.ts';
 import { sqlRunner } from '../client/connection.ts';
 import { postgresError } from '../errors.ts';
 import { hasAllData, isAhead, type Position, type ServerFact } from '../facts.ts';
-import { restoredFile, restoredFolder } from '../pod/files.ts';
+import { programs, restoredFile, restoredFolder } from '../pod/files.ts';
 import { maskScript } from '../pod/mask.ts';
 import { assertCanBackUp, baseBackupOf } from './base-backup.ts';
 import { backupModeOn, checkpointTimeoutMs } from './snapshot.ts';
 import { tablesOf } from './tables.ts';
+import { hasOnlyDumps } from './versions.ts';
 import { log } from './wal.ts';
 import { segmentAt } from './wal-files.ts';
 
@@ -51,7 +52,23 @@ export const backupDriver: BackupDriver = {
     return copyOf({ host, report }, access);
   },
 
+  dump: {
+    isOnlyType: hasOnlyDumps,
+    async copy(hosts, access) {
+      // On a replica, the replay of WAL would cancel a long pg_dump.
+      const [only] = hosts.length === 1 ? await queryAll(hosts, access) : [];
+      const { host, report } = only ?? (await topologyOf(hosts, access)).primary;
+      const counting = await countLasting(() => tablesOf(sqlRunner(host, optionsFor(host, access))));
+      const parts = await (await import('./dump.ts')).dumpOf(host, access);
+      return { version: report.version, from: nameOf(host), parts, ...counting };
+    },
+  },
+
+  tools: { names: ['pg_dump', 'psql'], setup: programs },
+
   log,
+
+  partial: async () => (await import('../partial/index.ts')).partialDriver,
 
   source: async () => (await import('../source/index.ts')).sourceDriver,
 

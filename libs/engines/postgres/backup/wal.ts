@@ -66,6 +66,7 @@ export const log: LogArchiving = {
       // A shutdown waits indefinitely for WAL receivers to catch up, but closes this connection first.
       writer.once('end', end);
       const { place, isCurrent, history } = await resumePosition(source, last);
+      if (!last) void checkpoint(host, own);
       if (history) yield { file: historyOf(place.timeline), offset: 0, data: history };
       yield* blocksFrom(place, source, isCurrent ? writer : undefined);
     } catch (error) {
@@ -93,6 +94,16 @@ const clientOf = (host: string, { password, tls, signal }: BackupAccess, more: o
     },
     signal,
   );
+
+/** The next change of each page then logs the whole page. ../partial/drops.ts finds the names of dropped tables only in those. */
+async function checkpoint(host: string, access: BackupAccess): Promise<void> {
+  try {
+    const client = await clientOf(host, access, { database: 'postgres' });
+    await client.query('CHECKPOINT').finally(() => client.end());
+  } catch {
+    // The server's next one serves too.
+  }
+}
 
 /** By host. After a major upgrade the Service leads to other WAL, a moment before this pod is replaced. */
 const systems = new Map<string, string | undefined>();

@@ -68,14 +68,14 @@ export async function grantContents(run: RunSql, database: string, owner: string
   await run(`DO ${escapeLiteral(block)}`, database);
 }
 
-/** A group role outlasts its database, and has no privileges in the next one of that name. */
-export async function renewGrants(run: RunSql, database: string): Promise<void> {
+/** A group role outlasts its database, and has no privileges in the next one of that name. That one may have another name so far. */
+export async function renewGrants(run: RunSql, database: string, presentName = database): Promise<void> {
   const groups = await run<{ name: string }>(
     "SELECT rolname AS name FROM pg_roles WHERE rolname LIKE 'quorate-%'",
   );
   for (const access of ['read', 'readWrite'] as const)
     if (groups.some(({ name }) => name === groupOf({ database, access })))
-      await run(privilegesFor({ database, access }), database);
+      await run(privilegesFor({ database, access }), presentName);
 }
 
 export async function replaceGrants(run: RunSql, name: string, grants: Grant[]): Promise<void> {

@@ -154,7 +154,7 @@ async function serverAt(host: string, access: BackupAccess): Promise<Server> {
   return openPool(access.signal)(() => ({ ...memberConfig(host, access), ...address }));
 }
 
-const primaryOf = (hosts: string[], access: BackupAccess): Promise<string> =>
+export const primaryOf = (hosts: string[], access: BackupAccess): Promise<string> =>
   primaryAmong(
     hosts,
     async (host) =>

@@ -5,6 +5,8 @@
 set -e
 cd /data
 [ ! -e db ] || exit 0
+# A backup of the type dump. The variables are the scripts as-postgres.sh and restore-dump.sh.
+[ ! -e backup/globals.sql ] || exec sh -c "$AS_POSTGRES" "$LOAD_DUMP" dump
 # Backups of earlier releases are not unpacked as they arrive.
 for archive in backup/*.tar; do
   [ -e "$archive" ] || continue

@@ -92,7 +92,7 @@ async function loadDump(copy: Copy, name: string, load: 'schema' | 'data'): Retu
   return dumped;
 }
 
-function creation({ name, encoding, collate, ctype, provider, locale }: SourceDatabase): string {
+export function creation({ name, encoding, collate, ctype, provider, locale }: SourceDatabase): string {
   const options = {
     ...{ ENCODING: encoding, LC_COLLATE: collate, LC_CTYPE: ctype },
     ...(provider === 'i' && { LOCALE_PROVIDER: 'icu', ICU_LOCALE: locale }),
