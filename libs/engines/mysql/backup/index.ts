@@ -63,6 +63,8 @@ export const backupDriver: BackupDriver = {
 
   log,
 
+  partial: async () => (await import('../partial/index.ts')).partialDriver,
+
   source: async () => (await import('../source/index.ts')).sourceDriver,
 
   contents: async () => (await import('../contents/index.ts')).contentsDriver,

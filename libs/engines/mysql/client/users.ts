@@ -50,6 +50,15 @@ export async function userDrift(ask: Ask): Promise<{ lockedUsers?: string[]; rev
   };
 }
 
+/** A partial restore gives a copy of a database the grants of its original. They end with those, until the copy has an entry of its own. */
+async function withCopies(ask: Ask, database: string): Promise<string[]> {
+  const { originals = {} } = await attributesOf<{ originals: Record<string, string> }>(ask, membersUser);
+  return [
+    database,
+    ...Object.keys(originals).filter((copy) => originals[copy] === database && isPlainName(copy)),
+  ];
+}
+
 /** Replaces the privileges that the user's record lists. */
 async function replaceGrants(ask: Ask, name: string, grants: Grant[]): Promise<void> {
   const { grants: before = [] } = await recordOf(ask, name);
@@ -63,7 +72,8 @@ async function replaceGrants(ask: Ask, name: string, grants: Grant[]): Promise<v
     return isRevoked ? { lost, database } : [];
   });
   for (const { lost, database } of revocations)
-    await ask(`REVOKE IF EXISTS ${lost.join(', ')} ON ${await allOf(ask, database)} FROM ?`, [name]);
+    for (const each of await withCopies(ask, database))
+      await ask(`REVOKE IF EXISTS ${lost.join(', ')} ON ${await allOf(ask, each)} FROM ?`, [name]);
   if (revocations.length > 0) await endAfterWithdrawal(ask, name);
   // Recorded first, so that no privilege is ever given without a record.
   await changeRecord(ask, name, { grants });
@@ -103,7 +113,8 @@ async function setPasswords(
 }
 
 async function revokeOwnership(ask: Ask, database: string, owner: string): Promise<void> {
-  await ask(`REVOKE IF EXISTS ALL ON ${await allOf(ask, database)} FROM ? IGNORE UNKNOWN USER`, [owner]);
+  for (const each of await withCopies(ask, database))
+    await ask(`REVOKE IF EXISTS ALL ON ${await allOf(ask, each)} FROM ? IGNORE UNKNOWN USER`, [owner]);
   await endAfterWithdrawal(ask, owner);
 }
 
@@ -136,7 +147,7 @@ export const userAdmin = (ask: Ask): UserAdmin => ({
     const { [name]: before = 'root' } = await ownersAt(ask);
     if (before !== owner && before !== 'root') await revokeOwnership(ask, name, before);
     if (owner !== 'root') await ask(`GRANT ALL ON ${await allOf(ask, name)} TO ?`, [owner]);
-    await ask('ALTER USER ? ATTRIBUTE ?', [membersUser, JSON.stringify({ databases: { [name]: owner } })]);
+    await setAttributes(ask, membersUser, { databases: { [name]: owner }, originals: { [name]: null } });
   },
 
   async dropDatabase(name) {

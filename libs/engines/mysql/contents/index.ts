@@ -55,7 +55,7 @@ async function holds(
   }
 }
 
-const primaryOf = (hosts: string[], access: BackupAccess): Promise<string> =>
+export const primaryOf = (hosts: string[], access: BackupAccess): Promise<string> =>
   primaryAmong(hosts, async (host) => (await atHost(host, access, serverAt)).isPrimary);
 
 export const contentsDriver: ContentsDriver = {

@@ -1,6 +1,6 @@
 import type { Bounds, Checksum, Range } from '../../../sdk/internal/engine.ts';
 import { isLegacy, quoted, type Session } from '../source/sessions.ts';
-import { isRemote, isUsers } from './schema.ts';
+import { isIn, isRemote, isUsers } from './schema.ts';
 
 /** The server computes the checksums. No statement reads more than one range, so no lock or snapshot is held for long. */
 
@@ -47,14 +47,15 @@ const counters: Rows = {
   ...{ table: '', created: '', columns: [], key: [] },
 };
 
-export async function tablesAt(session: Session): Promise<Rows[]> {
+/** `database`: only that one. */
+export async function tablesAt(session: Session, database?: string): Promise<Rows[]> {
   const { ask } = session;
   const legacy = (await isLegacy(session)) && ({ isLegacy: true } as const);
   const byTable = async <Row extends object>(fields: string, view: string, rest: string) =>
     Map.groupBy(
       await ask<Row & { db: string; tab: string }>(
         `SELECT table_schema AS db, table_name AS tab, ${fields} FROM information_schema.${view}
-          WHERE ${isUsers('table_schema', 'table_name')} AND ${rest}`,
+          WHERE ${isUsers('table_schema', 'table_name')} AND ${isIn('table_schema', database)} AND ${rest}`,
       ),
       ({ db, tab }) => quoted(db, tab),
     );

@@ -1,4 +1,5 @@
 import type { Inventory } from '../../../sdk/internal/plan.ts';
+import { driver } from '../client/driver.ts';
 import { isLegacy, type Session, systemDatabases } from '../source/sessions.ts';
 
 /**
@@ -9,6 +10,9 @@ import { isLegacy, type Session, systemDatabases } from '../source/sessions.ts';
 /** `quorate.log` is the archiver's. */
 export const isUsers = (database: string, table = "'log'"): string =>
   `${database} NOT IN ${systemDatabases} AND NOT (${database} = 'quorate' AND ${table} = 'log')`;
+
+export const isIn = (column: string, database: string | undefined): string =>
+  database === undefined ? 'TRUE' : `${column} = ${driver().escape(database)}`;
 
 interface Kind {
   kind: string;
@@ -157,7 +161,8 @@ const legacyKinds: Kind[] = kinds.flatMap(({ legacy, texts: _texts, ...kind }) =
   legacy === null ? [] : { ...kind, facts: legacy ?? kind.facts },
 );
 
-export async function schemaAt(session: Session): Promise<Inventory> {
+/** `database`: only that one. */
+export async function schemaAt(session: Session, database?: string): Promise<Inventory> {
   const { ask, one } = session;
   const known = (await isLegacy(session)) ? legacyKinds : kinds;
   const [objects, texts]: [Record<string, string[]>, Record<string, string[]>] = [{}, {}];
@@ -165,7 +170,7 @@ export async function schemaAt(session: Session): Promise<Inventory> {
     const rows = await ask<{ name: string; facts: string; texts: string }>(
       `SELECT CONCAT_WS('.', ${name.map((part) => `CONVERT(${part} USING utf8mb4)`)}) AS name,
         CAST(JSON_ARRAY(${facts}) AS CHAR) AS facts, CAST(JSON_ARRAY(${printed}) AS CHAR) AS texts
-        FROM information_schema.${from} WHERE ${isUsers(name[0], name[1])} AND ${where}`,
+        FROM information_schema.${from} WHERE ${isUsers(name[0], name[1])} AND ${isIn(name[0], database)} AND ${where}`,
     );
     for (const row of rows) {
       const key = `${kind} ${row.name}`;

@@ -29,23 +29,25 @@ const isRounded = "(data_type = 'float' AND numeric_scale IS NULL OR data_type =
 
 const storedColumns = `information_schema.columns WHERE table_schema NOT IN ${systemDatabases} AND generation_expression = ''`;
 
-export async function roundedTablesAt({ ask }: Session): Promise<RoundedTables> {
-  const found = await ask<{ db: string; tab: string }>(
+export async function roundedTablesAt(session: Session): Promise<RoundedTables> {
+  const found = await session.ask<{ db: string; tab: string }>(
     `SELECT DISTINCT CAST(table_schema AS BINARY) AS db, CAST(table_name AS BINARY) AS tab FROM ${storedColumns} AND ${isRounded}`,
   );
   const tables: RoundedTables = new Map();
-  for (const [db, tab] of found.map((row) => [String(row.db), String(row.tab)] as const)) {
-    const columns = await ask<Column>(
-      `SELECT column_name AS name, data_type AS type FROM ${storedColumns} AND table_schema = ? AND table_name = ? ORDER BY ordinal_position`,
-      [db, tab],
-    );
-    const table = quoted(db, tab);
-    tables.set(asBytes(table), {
-      ...{ table, name: quoted(tab) },
-      columns: columns.map(({ name, type }) => ({ name, type: String(type) })),
-    });
-  }
+  for (const [db, tab] of found.map((row) => [String(row.db), String(row.tab)] as const))
+    tables.set(asBytes(quoted(db, tab)), await exactTable(session, db, tab));
   return tables;
+}
+
+export async function exactTable({ ask }: Session, database: string, table: string): Promise<RoundedTable> {
+  const columns = await ask<Column>(
+    `SELECT column_name AS name, data_type AS type FROM ${storedColumns} AND table_schema = ? AND table_name = ? ORDER BY ordinal_position`,
+    [database, table],
+  );
+  return {
+    ...{ table: quoted(database, table), name: quoted(table) },
+    columns: columns.map(({ name, type }) => ({ name, type: String(type) })),
+  };
 }
 
 /** Without such a column, a dump is exact as it is. */
@@ -82,7 +84,7 @@ function literalOf({ type }: Column): (value: Buffer) => string {
 /** mysqldump's own size of a statement. */
 const batchBytes = 1 << 20;
 
-async function* insertsOf(
+export async function* insertsOf(
   reader: Session,
   verb: string,
   { table, name, columns }: RoundedTable,
