@@ -26,7 +26,7 @@ import { ownRoles } from './source/roles.ts';
 /** Hashes the bytes of each document. `dbHash` would block writes, and the role `backup` may not run it. */
 
 /** A bound is `{ _id }` as BSON, in base64. */
-interface Documents extends Range, Bounds<string> {
+export interface Documents extends Range, Bounds<string> {
   database: string;
   collection: string;
   isTimeSeries: boolean;
@@ -43,6 +43,12 @@ interface Described {
   indexes: Document[];
 }
 
+/** Some collections of one database, without users and roles. */
+interface Scope {
+  database: string;
+  collections: string[];
+}
+
 const { BSON } = driver();
 const exactly = { promoteValues: false, bsonRegExp: true };
 
@@ -51,11 +57,12 @@ const sorted = (document: Document): [string, unknown][] =>
 
 const textOf = (document: Document): string => BSON.EJSON.stringify(sorted(document));
 
-export async function* collectionsAt(client: MongoClient): AsyncGenerator<Described> {
-  for (const database of ['admin', ...(await databasesOf(client))]) {
+export async function* collectionsAt(client: MongoClient, only?: Scope): AsyncGenerator<Described> {
+  for (const database of only === undefined ? ['admin', ...(await databasesOf(client))] : [only.database]) {
     const found = await client.db(database).listCollections<CollectionInfo>().toArray();
     for (const { name: collection, type = 'collection', options = {} } of found) {
       if (collection.startsWith('system.') && collection !== 'system.js') continue;
+      if (only && !only.collections.includes(collection)) continue;
       const indexes = type === 'view' ? [] : await client.db(database).collection(collection).indexes();
       yield { database, collection, type, options, indexes };
     }
@@ -83,10 +90,10 @@ async function accountsAt(client: MongoClient): Promise<Inventory['objects']> {
   return objects;
 }
 
-async function inventoryAt(client: MongoClient): Promise<Inventory> {
-  const objects = await accountsAt(client);
+async function inventoryAt(client: MongoClient, only: Scope | undefined): Promise<Inventory> {
+  const objects = only === undefined ? await accountsAt(client) : {};
   const texts: Record<string, string> = {};
-  for await (const { database, collection, type, options, indexes } of collectionsAt(client)) {
+  for await (const { database, collection, type, options, indexes } of collectionsAt(client, only)) {
     const name = `${database}.${collection}`;
     const { capped = false, validator, viewOn, pipeline } = options;
     objects[`collection ${name}`] = textOf({ type, capped, validator, viewOn, pipeline });
@@ -103,8 +110,8 @@ async function inventoryAt(client: MongoClient): Promise<Inventory> {
   return { objects, definitions: { dialect: versionArray.slice(0, 2).join('.'), texts } };
 }
 
-async function* tablesAt(client: MongoClient): AsyncGenerator<Documents> {
-  for await (const { database, collection, type, options, indexes } of collectionsAt(client)) {
+async function* tablesAt(client: MongoClient, only: Scope | undefined): AsyncGenerator<Documents> {
+  for await (const { database, collection, type, options, indexes } of collectionsAt(client, only)) {
     if (type === 'view') continue;
     const { timeseries, clusteredIndex, collation } = options;
     const own: Document = { ...options, key: { [timeseries?.timeField ?? '_id']: 1 } };
@@ -127,7 +134,7 @@ async function* tablesAt(client: MongoClient): AsyncGenerator<Documents> {
 
 const keyIn = (bound: string): Document => BSON.deserialize(Buffer.from(bound, 'base64'), exactly);
 
-export function contentsAt(client: MongoClient): Contents<Documents> {
+export function contentsAt(client: MongoClient, only?: Scope): Contents<Documents> {
   /** Unlike `$gte`, the bounds of an index span all types. */
   const find = ({ database, collection, from, to }: Documents, filter: Document): FindCursor<Buffer> =>
     client
@@ -155,8 +162,8 @@ export function contentsAt(client: MongoClient): Contents<Documents> {
   }
 
   return {
-    inventory: () => inventoryAt(client),
-    tables: () => Array.fromAsync(tablesAt(client)),
+    inventory: () => inventoryAt(client, only),
+    tables: () => Array.fromAsync(tablesAt(client, only)),
     split: (range, items) =>
       splitByKey(range, async (rest) => {
         if (!rest.isSorted) return undefined;
@@ -179,7 +186,7 @@ export function contentsAt(client: MongoClient): Contents<Documents> {
   };
 }
 
-async function connect(name: string, access: BackupAccess): Promise<MongoClient> {
+export async function connect(name: string, access: BackupAccess): Promise<MongoClient> {
   const { tls, foreign, signal } = access;
   const { host, port } = await routeTo(access, name, clientPort);
   const endpoint = foreign ? await primaryOf(addressOf(host, port), access) : addressOf(host, port);
@@ -194,7 +201,7 @@ async function connect(name: string, access: BackupAccess): Promise<MongoClient>
   return client;
 }
 
-const primaryIn = (hosts: string[], access: BackupAccess): Promise<string> =>
+export const primaryIn = (hosts: string[], access: BackupAccess): Promise<string> =>
   primaryAmong(hosts, async (host) => {
     await using client = await connect(host, access);
     return (await client.db('admin').command({ hello: 1 }))['isWritablePrimary'];

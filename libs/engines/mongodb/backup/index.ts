@@ -48,6 +48,8 @@ export const backupDriver: BackupDriver = {
 
   contents: async () => (await import('../contents.ts')).contentsDriver,
 
+  partial: async () => (await import('../partial/index.ts')).partialDriver,
+
   source: async () => (await import('../source/index.ts')).sourceDriver,
 
   hasBegun: (folder) => existsSync(join(folder, 'db')),

@@ -26,6 +26,8 @@ export interface KnownUser {
     granted?: Role[];
     /** Those that came from its other fields. */
     options?: Role[];
+    /** By database: the one that it is a restored copy of. The user has its roles there by its roles on that one. */
+    originals?: Record<string, string>;
     /** When it last lost a role. See revocation.ts. */
     withdrawnAt?: Date;
     tenantDatabases?: Record<string, string>;
@@ -41,6 +43,13 @@ export type AskIn = (command: Document, database: string) => Promise<Document>;
 
 export const without = (roles: Role[], ...others: (Role[] | undefined)[]): Role[] =>
   roles.filter(({ role, db }) => !others.flat().some((each) => each?.role === role && each.db === db));
+
+/** The user's roles on the copies of these databases. It loses them along with any role on the original. */
+export const rolesOnCopies = (user: KnownUser | undefined, lost: Pick<Role, 'db'>[]): Role[] =>
+  (user?.roles ?? []).filter(
+    ({ role, db }) =>
+      role !== ownerRole && lost.some((each) => each.db === user?.customData?.originals?.[db]),
+  );
 
 /** Whether Quorate created the user. */
 export const isManaged = ({ customData }: KnownUser): boolean => customData?.password !== undefined;

@@ -9,6 +9,7 @@ import {
   type KnownUser,
   ownerRole,
   type Role,
+  rolesOnCopies,
   tenantsUser,
   userSummaries,
   without,
@@ -73,16 +74,18 @@ export function accessKeeper(askIn: AskIn): UserAdmin {
     wanted: Role[],
     more = {},
   ): Promise<void> {
-    const { roles = [], customData } = (await userNamed(name)) ?? {};
+    const user = await userNamed(name);
+    const { roles = [], customData } = user ?? {};
     const { [field]: before = [], ...rest } = customData ?? {};
     const replaced = without(before, customData?.[field === 'granted' ? 'options' : 'granted']);
     const included = wanted
       .filter(({ role }) => role === 'readWrite')
       .map(({ db }) => ({ role: 'read', db }));
-    const hasLost = without(replaced, wanted, included).length > 0;
+    const lost = without(replaced, wanted, included);
+    const hasLost = lost.length > 0;
     await ask({
       updateUser: name,
-      roles: [...without(roles, replaced, wanted), ...wanted],
+      roles: [...without(roles, replaced, wanted, rolesOnCopies(user, lost)), ...wanted],
       customData: {
         ...rest,
         ...more,
@@ -176,7 +179,8 @@ export function accessKeeper(askIn: AskIn): UserAdmin {
       await ask({ grantRolesToUser: owner, roles });
       for (const each of await users()) {
         if (!isManaged(each) || each.user === owner || !owns(each).includes(name)) continue;
-        await ask({ revokeRolesFromUser: each.user, roles });
+        const onCopies = rolesOnCopies(await userNamed(each.user), roles);
+        await ask({ revokeRolesFromUser: each.user, roles: [...roles, ...onCopies] });
         // A tenant can grant this role to another team's user, whose operations must not end for that.
         if (!isPrivate) await endOperationsOf(each.user);
       }

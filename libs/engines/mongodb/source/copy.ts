@@ -27,12 +27,16 @@ export const accounts: Record<string, Document[]> = {
 export const accountsIn = (client: MongoClient, collection: string): AsyncIterable<Buffer> =>
   client.db('admin').collection(collection).aggregate<Buffer>(accounts[collection], { raw: true });
 
-interface Copying {
+export interface Copying {
   source: MongoClient;
   target: MongoClient;
-  lease: CopyLease;
-  show(progress: string): void;
+  lease: Pick<CopyLease, 'assertHeld'>;
+  /** `bytes` have been written since the last call. */
+  show(progress: string, bytes?: number): void;
 }
+
+/** A database, and a collection in it. */
+export type Namespace = [string, string];
 
 async function write({ target, lease }: Copying, database: string, command: Document): Promise<void> {
   await lease.assertHeld();
@@ -61,7 +65,7 @@ async function insert(copying: Copying, database: string, collection: string, ra
 /** In order, which a capped collection keeps. */
 async function insertAll(
   copying: Copying,
-  [database, collection]: [string, string],
+  [database, collection]: Namespace,
   documents: AsyncIterable<Buffer>,
 ): Promise<void> {
   let [raws, bytes, count]: [Buffer[], number, number] = [[], 0, 0];
@@ -70,8 +74,9 @@ async function insertAll(
     bytes += raw.length;
     if (bytes < batch.bytes && raws.length < batch.documents) continue;
     await insert(copying, database, collection, raws);
-    [raws, bytes, count] = [[], 0, count + raws.length];
-    copying.show(`${count} documents`);
+    count += raws.length;
+    copying.show(`${count} documents`, bytes);
+    [raws, bytes] = [[], 0];
   }
   if (raws.length > 0) await insert(copying, database, collection, raws);
 }
@@ -79,10 +84,11 @@ async function insertAll(
 const listed = (cursor: AsyncIterable<unknown>): Promise<Fields[]> =>
   Array.fromAsync(cursor, (raw) => fieldsOf(Buffer.from(raw as Buffer)));
 
-async function copyIndexes(copying: Copying, database: string, collection: string): Promise<void> {
-  const indexesAt = (client: MongoClient): Promise<Fields[]> =>
-    listed(client.db(database).collection(collection).listIndexes({ raw: true }));
-  const [wanted, present] = [await indexesAt(copying.source), await indexesAt(copying.target)];
+async function copyIndexes(copying: Copying, from: Namespace, to: Namespace): Promise<void> {
+  const indexesAt = (client: MongoClient, [db, name]: Namespace): Promise<Fields[]> =>
+    listed(client.db(db).collection(name).listIndexes({ raw: true }));
+  const [wanted, present] = [await indexesAt(copying.source, from), await indexesAt(copying.target, to)];
+  const [database, collection] = to;
   const without = (some: Fields[], others: Fields[]): Fields[] =>
     some.filter((each) => !others.some((other) => other.get('name') === each.get('name')));
   // A time series comes with an index that the source may have dropped.
@@ -100,18 +106,18 @@ async function copyIndexes(copying: Copying, database: string, collection: strin
     await write(copying, database, { createIndexes: collection, indexes, commitQuorum: 'majority' });
 }
 
-async function copyCollection(copying: Copying, database: string, name: string): Promise<void> {
-  const db = copying.source.db(database);
+export async function copyCollection(copying: Copying, from: Namespace, to = from): Promise<void> {
+  const [db, name] = [copying.source.db(from[0]), from[1]];
   const [entry] = await listed(db.listCollections({ name }, { raw: true }));
-  await write(copying, database, { create: name, ...Object.fromEntries(entry?.get('options') as Fields) });
+  await write(copying, to[0], { create: to[1], ...Object.fromEntries(entry?.get('options') as Fields) });
   if (entry?.get('type') === 'view') return;
   // A time series is read as measurements, because the format of its buckets depends on the release.
-  await insertAll(copying, [database, name], db.collection(name).find<Buffer>({}, { raw: true }));
+  await insertAll(copying, to, db.collection(name).find<Buffer>({}, { raw: true }));
   copying.show('building its indexes');
-  await copyIndexes(copying, database, name);
+  await copyIndexes(copying, from, to);
 }
 
-export async function copyAll(copying: Copying): Promise<void> {
+export async function copyAll(copying: Copying & { lease: CopyLease }): Promise<void> {
   const { source, lease, show } = copying;
   await clear(copying);
   const all = await Array.fromAsync(collectionsAt(source));
@@ -119,7 +125,7 @@ export async function copyAll(copying: Copying): Promise<void> {
     const title = `copying ${index + 1} of ${all.length}: ${database}.${collection}`;
     show(title);
     const showing = { ...copying, show: (more: string) => show(`${title}, ${more}`) };
-    await copyCollection(showing, database, collection).catch((error: unknown) => {
+    await copyCollection(showing, [database, collection]).catch((error: unknown) => {
       throw new Error(`${database}.${collection}: ${messageOf(error)}`, { cause: error });
     });
   }
