@@ -159,13 +159,14 @@ spec:
                 type:
                   description: 'Only for databases that have several, and their pages name the default. A physical backup copies
                     the data files. A logical one is a dump: it restores more slowly, but also into other
-                    versions. A snapshot backup keeps the data in CSI VolumeSnapshots, which "encryption" does
-                    not cover.'
+                    versions. The type dump is a logical backup without PITR. A snapshot backup keeps the data
+                    in CSI VolumeSnapshots, which "encryption" does not cover.'
                   type: string
                   enum:
                     - physical
                     - logical
                     - snapshot
+                    - dump
                 snapshotClassName:
                   description: The VolumeSnapshotClass for the type snapshot. Defaults to that of the volumes' CSI driver.
                   type: string

@@ -345,6 +345,13 @@ spec:
                         minimum: 0
                         maximum: 250
                         format: int32
+                      maxRestores:
+                        description: How many restores of its databases and tables it may run at once. Each starts a scratch cluster
+                          of one member in this namespace. Defaults to none.
+                        type: integer
+                        minimum: 0
+                        maximum: 10
+                        format: int32
                       allow:
                         description: "What its resources may ask for beyond their own names: these flags, and these entries of lists."
                         type: object
@@ -889,8 +896,8 @@ spec:
                     type:
                       description: 'Only for databases that have several, and their pages name the default. A physical backup copies
                         the data files. A logical one is a dump: it restores more slowly, but also into other
-                        versions. A snapshot backup keeps the data in CSI VolumeSnapshots, which "encryption"
-                        does not cover.'
+                        versions. The type dump is a logical backup without PITR. A snapshot backup keeps the
+                        data in CSI VolumeSnapshots, which "encryption" does not cover.'
                       type: string
                       enum:
                         - physical

@@ -1,6 +1,7 @@
 import { backupEngine } from '../controllers/backup/engine.ts';
 import { presetEngine, withPresets } from '../controllers/preset/engine.ts';
 import { restoreEngine } from '../controllers/restore/engine.ts';
+import { withPartialRestores } from '../controllers/restore/partial/engine.ts';
 import { stagingEngine } from '../controllers/staging/engine.ts';
 import { upgradeEngine } from '../controllers/upgrade/engine.ts';
 import type { Engine } from '../reconciler/contract.ts';
@@ -24,7 +25,7 @@ databases.push(...(await outsideEngines(process.env['QUORATE_ENGINES'])).map(wit
 export const engines: Engine[] = [
   ...databases,
   backupEngine(databases),
-  restoreEngine(databases),
+  withPartialRestores(restoreEngine(databases), databases),
   ...etcdRequests(databases),
   ...mysqlRequests(databases),
   presetEngine(databases),

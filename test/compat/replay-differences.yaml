@@ -274,3 +274,7 @@
     createPod spec.containers.lifecycle: redis session
   90858537:
     createPod spec.containers.lifecycle: adopted redis session
+
+- why: The restore script of new PostgreSQL pods also loads a backup of the type dump.
+  90858537:
+    createPod spec.initContainers: staging

@@ -138,6 +138,7 @@ export async function clusterFact(
   database: Engine,
   { cluster: { name }, member, type }: Pick<BackupSpec, 'cluster' | 'member' | 'type'>,
   { key: { namespace }, kube, signal }: ObserveContext,
+  { needsTools = false } = {},
 ): Promise<ClusterFact | null> {
   const { name: engine, resource, copying } = database;
   const key = { engine, namespace, name };
@@ -174,8 +175,12 @@ export async function clusterFact(
     ? reachable.filter(hasOwnPvc).map((pod) => ({ host: hostOf(pod), ...placeOf(pod), uid: uidOf(pod) }))
     : reader &&
       newestFirst(reachable).map((pod) => ({ host: hostOf(pod), ...placeOf(pod), uid: reader.uid }));
-  const program =
+  const { version = '' } = (cluster['spec'] ?? {}) as { version?: string };
+  const hasOnlyDumps = copying?.dump?.isOnlyType(version) === true;
+  const tools = (needsTools || hasOnlyDumps || (type ?? method.type) === 'dump') && copying?.tools;
+  const own =
     copying?.program === undefined ? copying?.programOf?.(cluster['spec']) : { name: copying.program };
+  const program = tools ? { name: tools.names.join(', '), tools } : own;
   const gaveWay = lastGaveWay(items);
   return {
     engine,
@@ -192,6 +197,7 @@ export async function clusterFact(
     readySinceMs: readySinceMs(found),
     ...(tls && { tls }),
     ...(paused && { isPaused: true }),
+    ...(hasOnlyDumps && { hasOnlyDumps }),
     ...(gaveWay && { gaveWay }),
     ...pullSecretsOf(ready),
     inherited: inheritedFrom(cluster),

@@ -1,3 +1,4 @@
+import type { KubeObject } from '../../kube/object.ts';
 import type { StepAction } from '../../reconciler/contract.ts';
 import { declareSteps } from '../../reconciler/step.ts';
 import type { AnnotateCluster } from '../backup/plan.ts';
@@ -21,5 +22,34 @@ export const restoreStep = declareSteps<RestoreActions>()({
     disrupts: 'never',
     does: 'Records the result of a backup or drill on its cluster.',
   },
-  deleteRequest: { effect: 'none', disrupts: 'never', does: 'Deletes a finished drill and its cluster.' },
+  deleteRequest: {
+    effect: 'none',
+    disrupts: 'never',
+    does: 'Deletes a Restore that Quorate has created, with its temporary cluster.',
+  },
+});
+
+export interface PatchRestore {
+  namespace: string;
+  name: string;
+  patch: { metadata: { uid: string; resourceVersion?: string; finalizers?: string[] }; spec?: object };
+}
+
+/** Those that only a partial restore has. */
+export interface PartialActions {
+  createRestore: StepAction<{ object: KubeObject }>;
+  patchRestore: StepAction<PatchRestore>;
+}
+
+export const partialStep = declareSteps<PartialActions>()({
+  createRestore: {
+    effect: 'none',
+    disrupts: 'never',
+    does: "Creates the Restore that recovers a scratch cluster, or the one that does a tenant's work in the cluster's namespace.",
+  },
+  patchRestore: {
+    effect: 'none',
+    disrupts: 'never',
+    does: "Sets the finalizer of a partial restore, or passes on a tenant's undo.",
+  },
 });

@@ -31,6 +31,12 @@ export const copySpec = (
   ...cluster.spec,
 });
 
+/** For `cluster.spec` of the Restore that recovers a scratch cluster. Only Quorate's pods can connect to it. `null` removes a field. */
+export function scratchSpec(source: SourceSpec, driver: Smallest): object {
+  const fields = { ...drillSpec(source, driver), tenants: undefined, networkPolicy: { clients: [] } };
+  return Object.fromEntries(Object.entries(fields).map(([field, value]) => [field, value ?? null]));
+}
+
 /** The smallest cluster that the database allows. */
 function drillSpec(
   { config = {}, tls, backup }: SourceSpec,

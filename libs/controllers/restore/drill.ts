@@ -161,6 +161,7 @@ function reading(
       engine,
       hosts,
       ...(tls && { tls }),
+      ...(members.hasOnlyDumps && { isDump: true }),
       ...(restored && { backup: sourceOf(restored), queries: backup?.drillQueries }),
     },
     place: restored ?? { to: {} },

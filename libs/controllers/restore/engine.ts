@@ -109,13 +109,18 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
     const { cluster, member } = backup['spec'] as BackupSpec;
     const found = await withCluster(origin, cluster.kind, cluster.name, context);
     if (!('origin' in found)) return found;
-    const { counts, version } = notes.ended.complete ?? {};
+    const { counts, version, isDump } = notes.ended.complete ?? {};
+    if (isDump && at)
+      return {
+        missing: `${text} is a dump, on which the archive cannot be replayed`,
+        action: 'remove spec.at, or name the cluster in spec.of in place of spec.backup',
+      };
     const database = databaseOf(cluster.kind);
     return {
       ...found,
       ...(database &&
         (await fromCluster(
-          { database, found, version, drilled: spec.drill && !at ? name : undefined },
+          { database, found, version, drilled: spec.drill && !at && !isDump ? name : undefined },
           context,
         ))),
       ...(member !== undefined && { member }),
