@@ -10,6 +10,7 @@ import { addCompletion, completionLines } from './commands/completion.ts';
 import { addCrd } from './commands/crd.ts';
 import { addDaily } from './commands/daily.ts';
 import { addDemote } from './commands/demote.ts';
+import { addDrops } from './commands/drops.ts';
 import { addEvents } from './commands/events.ts';
 import { addIncidents } from './commands/incidents.ts';
 import { addLogs } from './commands/logs.ts';
@@ -65,6 +66,7 @@ export function createProgram(isPlugin = false): Command {
   addRecover(program);
   addBackup(program);
   addRestore(program);
+  addDrops(program);
   addShell(program);
   addVerify(program);
   addLogs(program);

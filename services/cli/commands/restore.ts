@@ -8,7 +8,9 @@ import { resourceTypes } from '../../../libs/kube/object.ts';
 import { type BackupSpec, backupType } from '../../../libs/members/backup/backup-resource.ts';
 import { restoreSpec, restoreType } from '../../../libs/members/backup/restore-resource.ts';
 import { backupStateOf } from '../../../libs/members/backup/state.ts';
+import { durationMs } from '../../../libs/members/spec/duration.ts';
 import { assertRuns, holding } from '../daily/operations.ts';
+import { parseSince } from '../records/arguments.ts';
 import { restorableAmong } from '../remote/backups.ts';
 import {
   type ClusterOptions,
@@ -18,16 +20,17 @@ import {
   withCluster,
 } from '../remote/cluster.ts';
 import { assertDestination, assertExists, didYouMean, namesOf } from '../remote/inputs.ts';
-import { type RequestOptions, requestExitCodes, requestFor, submit } from '../remote/request.ts';
+import { requestExitCodes, requestFor, submit } from '../remote/request.ts';
+import { type PartialOptions, restorePart, undoPart } from '../restore/partial.ts';
+import { withPlace } from '../restore/place.ts';
 import { ask } from '../show/confirm.ts';
 import { printable } from '../show/screen.ts';
 
-interface RestoreOptions extends ClusterOptions, RequestOptions {
+interface RestoreOptions extends ClusterOptions, PartialOptions {
   to?: string;
   inPlace?: true;
-  backup?: string;
-  at?: string;
-  confirm?: string;
+  database?: string;
+  undo?: string;
 }
 
 const help = `
@@ -35,25 +38,69 @@ Creates a Restore resource and prints its progress. Ctrl-C stops only the output
 and --at, it takes the cluster's latest complete backup. --in-place asks you to type the cluster
 name. The backup is verified before any member stops, and the old PVCs are retained.
 
+--database restores one database or table into the running cluster. It gets its own name if that is
+free, and otherwise lands beside what exists. A tenant runs this in its own namespace.
+
 ${requestExitCodes}
 
 Examples:
   quorate restore ${exampleCluster.name} --to copy
-  quorate restore ${exampleCluster.name} --in-place --backup before-migration`;
+  quorate restore ${exampleCluster.name} --in-place --backup before-migration
+  quorate restore shared --database shop_orders --at 10m --as shop_orders_before
+  quorate restore shared --database shop_orders --table invoices --before-drop`;
 
 function parseTime(text: string): string {
   if (restoreSpec.shape.at.safeParse(text).success) return text;
-  throw new InvalidArgumentError('Use a time with its zone, e.g. 2026-12-24T10:00:00Z.');
+  if (/^\d+[smhd]$/.test(text)) return parseSince(text, Date.now()).toISOString();
+  throw new InvalidArgumentError(
+    'Use a time with its zone, e.g. 2026-12-24T10:00:00Z, or an age such as 10m.',
+  );
+}
+
+function parseDuration(text: string): string {
+  if (text !== '0' && durationMs(text) !== undefined) return text;
+  throw new InvalidArgumentError('Use e.g. 30m, 24h or 7d.');
 }
 
 export function addRestore(program: Command): void {
   clusterCommand(program, 'restore')
-    .description("restore a cluster's backup into a new cluster, or in place")
+    .description('restore a backup into a new cluster or in place, or only one database or table')
     .option('--to <name>', 'name of the new cluster')
     .addOption(new Option('--in-place', "replace the cluster's own data").conflicts('to'))
+    .addOption(
+      new Option('--database <name>', 'restore only this database, into the running cluster').conflicts([
+        'to',
+        'inPlace',
+      ]),
+    )
+    .option('--table <name>', 'restore only this table or collection of the database')
+    .option('--as <name>', 'name of the restored database or table')
+    .addOption(
+      new Option('--replace', 'set the present database or table aside, and take its name').conflicts('as'),
+    )
+    .option('--keep-replaced <duration>', 'how long the replaced data is kept (default: 24h)', parseDuration)
+    .addOption(
+      new Option(
+        '--before-drop',
+        'end just before the last drop or truncation of the table or database, within 24 hours',
+      ).conflicts(['at', 'backup']),
+    )
+    .addOption(
+      new Option(
+        '--undo <restore>',
+        'bring back what this Restore of a database has replaced, or cancel it',
+      ).conflicts([...['to', 'inPlace', 'database', 'backup', 'at', 'name', 'dryRun']]),
+    )
     .option('--backup <name>', 'the Backup to restore (default: the latest)')
-    .option('--at <time>', 'target time for point-in-time recovery, e.g. 2026-12-24T10:00:00Z', parseTime)
-    .option('--confirm <cluster>', 'confirm with the cluster name instead of at the prompt')
+    .option(
+      '--at <time>',
+      'target time for point-in-time recovery, e.g. 2026-12-24T10:00:00Z, or 10m for ten minutes ago',
+      parseTime,
+    )
+    .option(
+      '--confirm <cluster>',
+      'confirm with the name of the cluster, database or table instead of at the prompt',
+    )
     .option('--name <name>', "name of the Restore (default: the target's name and the time)")
     .option('--dry-run', 'print the manifest, and create nothing')
     .option('--no-wait', 'return as soon as the Restore is created')
@@ -62,8 +109,14 @@ export function addRestore(program: Command): void {
 }
 
 async function restore(text: string, options: RestoreOptions, command: Command): Promise<void> {
-  const { to, inPlace, at } = options;
-  if (!to && !inPlace) command.error('error: name a new cluster with --to, or use --in-place');
+  const { to, inPlace, at, database, undo, table, as, replace, keepReplaced, beforeDrop } = options;
+  if (database === undefined && (table ?? as ?? replace ?? keepReplaced ?? beforeDrop) !== undefined)
+    command.error('error: --table, --as, --replace, --keep-replaced and --before-drop need --database');
+  if (keepReplaced !== undefined && !replace) command.error('error: --keep-replaced needs --replace');
+  if (database !== undefined)
+    return withPlace(text, options, (place) => restorePart(place, database, options));
+  if (undo !== undefined) return withPlace(text, options, (place) => undoPart(place, undo, options));
+  if (!to && !inPlace) command.error('error: name a new cluster with --to, or use --in-place or --database');
   await withCluster(text, options, async (cluster) => {
     const { kube, key, engine } = cluster;
     if (!engine.copying) throw new QuorateError('COMMAND_REFUSED', `${engine.resource.kind} has no backups`);

@@ -49,6 +49,7 @@ export async function submit(
 }
 
 interface RequestStatus {
+  observedGeneration?: number;
   state?: string;
   size?: string;
   conditions?: KubeCondition[];
@@ -61,7 +62,7 @@ const readAttempts = 30;
 export async function follow(
   kube: Pick<Kube, 'get'>,
   type: ResourceType,
-  { metadata: { namespace, name } }: KubeObject,
+  { metadata: { namespace, name, generation = 0 } }: KubeObject,
   say: (line: string) => void,
   everyMs = 1000,
   patienceMs = unansweredMs,
@@ -75,10 +76,14 @@ export async function follow(
     if (request === null) continue;
     failures = 0;
     if (!request) throw new QuorateError('COMMAND_FAILED', `${type.kind} ${name} was deleted`);
-    if (request['status'] === undefined && performance.now() >= deadlineMs) {
+    const { observedGeneration = generation } = (request['status'] ?? {}) as RequestStatus;
+    // The status may be that of the spec before an edit.
+    const isAnswered = request['status'] !== undefined && observedGeneration >= generation;
+    if (!isAnswered && performance.now() >= deadlineMs) {
       say(`Quorate has not reacted to ${type.kind} ${name}, which stays in place. Check that it runs.`);
       return 3;
     }
+    if (!isAnswered) continue;
     const { state, size, conditions = [] } = (request['status'] ?? {}) as RequestStatus;
     const holding = (wanted: string) =>
       conditions.find((each) => each.type === wanted && each.status === 'True');
