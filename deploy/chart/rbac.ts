@@ -89,6 +89,7 @@ export function rightsTemplates(engines: readonly Engine[]): string {
   const shown = [
     ...engines.filter(({ roles }) => roles !== undefined).map(({ resource }) => resource),
     backupResource,
+    restoreResource,
   ];
   const clusters = engines
     .filter(({ roles }) => roles !== undefined)

@@ -1619,13 +1619,14 @@ spec:
                 type:
                   description: 'Only for databases that have several, and their pages name the default. A physical backup copies
                     the data files. A logical one is a dump: it restores more slowly, but also into other
-                    versions. A snapshot backup keeps the data in CSI VolumeSnapshots, which "encryption" does
-                    not cover.'
+                    versions. The type dump is a logical backup without PITR. A snapshot backup keeps the data
+                    in CSI VolumeSnapshots, which "encryption" does not cover.'
                   type: string
                   enum:
                     - physical
                     - logical
                     - snapshot
+                    - dump
                 snapshotClassName:
                   description: The VolumeSnapshotClass for the type snapshot. Defaults to that of the volumes' CSI driver.
                   type: string
@@ -7090,6 +7091,13 @@ spec:
                         minimum: 0
                         maximum: 250
                         format: int32
+                      maxRestores:
+                        description: How many restores of its databases and tables it may run at once. Each starts a scratch cluster
+                          of one member in this namespace. Defaults to none.
+                        type: integer
+                        minimum: 0
+                        maximum: 10
+                        format: int32
                       allow:
                         description: "What its resources may ask for beyond their own names: these flags, and these entries of lists."
                         type: object
@@ -7440,8 +7448,8 @@ spec:
                     type:
                       description: 'Only for databases that have several, and their pages name the default. A physical backup copies
                         the data files. A logical one is a dump: it restores more slowly, but also into other
-                        versions. A snapshot backup keeps the data in CSI VolumeSnapshots, which "encryption"
-                        does not cover.'
+                        versions. The type dump is a logical backup without PITR. A snapshot backup keeps the
+                        data in CSI VolumeSnapshots, which "encryption" does not cover.'
                       type: string
                       enum:
                         - physical
@@ -9162,6 +9170,13 @@ spec:
                         minimum: 0
                         maximum: 250
                         format: int32
+                      maxRestores:
+                        description: How many restores of its databases and tables it may run at once. Each starts a scratch cluster
+                          of one member in this namespace. Defaults to none.
+                        type: integer
+                        minimum: 0
+                        maximum: 10
+                        format: int32
                       allow:
                         description: "What its resources may ask for beyond their own names: these flags, and these entries of lists."
                         type: object
@@ -9706,8 +9721,8 @@ spec:
                     type:
                       description: 'Only for databases that have several, and their pages name the default. A physical backup copies
                         the data files. A logical one is a dump: it restores more slowly, but also into other
-                        versions. A snapshot backup keeps the data in CSI VolumeSnapshots, which "encryption"
-                        does not cover.'
+                        versions. The type dump is a logical backup without PITR. A snapshot backup keeps the
+                        data in CSI VolumeSnapshots, which "encryption" does not cover.'
                       type: string
                       enum:
                         - physical
@@ -12219,6 +12234,13 @@ spec:
                         minimum: 0
                         maximum: 250
                         format: int32
+                      maxRestores:
+                        description: How many restores of its databases and tables it may run at once. Each starts a scratch cluster
+                          of one member in this namespace. Defaults to none.
+                        type: integer
+                        minimum: 0
+                        maximum: 10
+                        format: int32
                       allow:
                         description: "What its resources may ask for beyond their own names: these flags, and these entries of lists."
                         type: object
@@ -12616,6 +12638,7 @@ spec:
                             enum:
                               - physical
                               - snapshot
+                              - dump
                         required:
                           - name
                           - schedule
@@ -12683,12 +12706,13 @@ spec:
                     type:
                       description: 'Only for databases that have several, and their pages name the default. A physical backup copies
                         the data files. A logical one is a dump: it restores more slowly, but also into other
-                        versions. A snapshot backup keeps the data in CSI VolumeSnapshots, which "encryption"
-                        does not cover.'
+                        versions. The type dump is a logical backup without PITR. A snapshot backup keeps the
+                        data in CSI VolumeSnapshots, which "encryption" does not cover.'
                       type: string
                       enum:
                         - physical
                         - snapshot
+                        - dump
                     snapshotClassName:
                       description: The VolumeSnapshotClass for the type snapshot. Defaults to that of the volumes' CSI driver.
                       type: string
@@ -15341,7 +15365,7 @@ spec:
       storage: true
       schema:
         openAPIV3Schema:
-          description: Restores a backup into a cluster.
+          description: Restores a backup into a cluster, or one of its databases or tables into a running cluster.
           type: object
           required:
             - spec
@@ -15504,6 +15528,11 @@ spec:
                       type: string
                       minLength: 1
                       description: Name of the target cluster.
+                    namespace:
+                      description: Namespace of the cluster, if it is another team's. That needs "database" or "listDrops", "of",
+                        and maxRestores in the cluster's spec.tenants.
+                      type: string
+                      pattern: ^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
                     replace:
                       default: false
                       description: Allows restoring over an existing cluster of that name. Its data is replaced after the backup has
@@ -15527,6 +15556,72 @@ spec:
                   description: Runs a restore test only. The backup is restored into a temporary cluster. After all its data has
                     been read, the cluster and this Restore are deleted.
                   type: boolean
+                database:
+                  type: object
+                  properties:
+                    name:
+                      type: string
+                      minLength: 1
+                      maxLength: 200
+                      pattern: ^[^\x00-\x1f]*$
+                      description: Name of the database in the backup.
+                    table:
+                      description: Restores only this table or collection. If the database has schemas, write schema.table unless
+                        the schema is public.
+                      type: string
+                      minLength: 1
+                      maxLength: 200
+                      pattern: ^[^\x00-\x1f]*$
+                    as:
+                      description: Name of the restored database or table. It must be free. By default that is its own name if that
+                        is free, and otherwise NAME_restored_ID.
+                      type: string
+                      minLength: 1
+                      maxLength: 200
+                      pattern: ^[^\x00-\x1f]*$
+                    replace:
+                      default: false
+                      description: The restored database or table takes the place of the present one, which is kept under another
+                        name.
+                      type: boolean
+                    keepReplaced:
+                      default: 24h
+                      description: How long the replaced data is kept. It can be changed until then. If you delete this Restore
+                        earlier, that data stays.
+                      x-kubernetes-int-or-string: true
+                    undo:
+                      description: Brings back what this Restore has replaced, or cancels a Restore that is still running.
+                      type: boolean
+                  required:
+                    - name
+                  description: Restores only this database, or one of its tables, into the running cluster that "cluster" names.
+                    For kinds that have databases. Without "at", "of" means the latest backup. "cluster.spec"
+                    is for the scratch cluster.
+                listDrops:
+                  type: object
+                  properties:
+                    since:
+                      description: Start of the period. Defaults to 24 hours before its end.
+                      type: string
+                      format: date-time
+                    until:
+                      description: End of the period. Defaults to the creation of this Restore.
+                      type: string
+                      format: date-time
+                    database:
+                      description: Lists only this database and its tables.
+                      type: string
+                      minLength: 1
+                      maxLength: 200
+                      pattern: ^[^\x00-\x1f]*$
+                    table:
+                      description: Lists only this table or collection, and dropped databases.
+                      type: string
+                      minLength: 1
+                      maxLength: 200
+                      pattern: ^[^\x00-\x1f]*$
+                  description: Restores nothing. It searches the cluster's archive for dropped and truncated tables and
+                    databases, and lists them in status.drops.
               required:
                 - cluster
             status:
@@ -15618,6 +15713,71 @@ spec:
                     - Running
                     - Complete
                     - Failed
+                database:
+                  type: object
+                  properties:
+                    name:
+                      description: The name that the restored database or table has.
+                      type: string
+                    compared:
+                      description: What was found equal to the backup, and what was not compared.
+                      type: string
+                    kept:
+                      description: Where the data is that was replaced, or that an undo has set aside.
+                      type: string
+                    keptUntil:
+                      description: When that data is dropped.
+                      type: string
+                    notes:
+                      description: What was restored along with it, and what was left out.
+                      type: array
+                      items:
+                        type: string
+                  description: The result of spec.database.
+                drops:
+                  type: object
+                  properties:
+                    items:
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          before:
+                            type: string
+                            description: The latest time for spec.at that still has the data.
+                          action:
+                            type: string
+                            enum:
+                              - dropped
+                              - truncated
+                            description: What happened right after that time.
+                          database:
+                            type: string
+                            description: Name of the database.
+                          table:
+                            description: Name of the table or collection. Absent if the database was dropped.
+                            type: string
+                        required:
+                          - before
+                          - action
+                          - database
+                      description: The latest drops, oldest first.
+                    omitted:
+                      type: integer
+                      description: How many earlier drops of the period are not listed.
+                      format: int64
+                    since:
+                      type: string
+                      description: Start of the period that was searched.
+                    until:
+                      type: string
+                      description: End of the period that was searched.
+                  required:
+                    - items
+                    - omitted
+                    - since
+                    - until
+                  description: The result of spec.listDrops.
       subresources:
         status: {}
       additionalPrinterColumns:
@@ -15637,6 +15797,16 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Time since creation.
+        - name: Database
+          type: string
+          jsonPath: .spec.database.name
+          description: The only database that is restored.
+          priority: 1
+        - name: Table
+          type: string
+          jsonPath: .spec.database.table
+          description: The only table that is restored.
+          priority: 1
 ---
 # Source: quorate/templates/crds/stagingcopies.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".

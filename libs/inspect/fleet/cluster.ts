@@ -10,6 +10,7 @@ import type { MemberHealth } from '../../reconciler/health.ts';
 import type { Behind } from '../../reconciler/lag.ts';
 import type { OperationStatus } from '../../reconciler/operations.ts';
 import { type JudgedCondition, judgeConditions, type ObservedCondition } from './conditions.ts';
+import type { PartialRestoreView } from './restores.ts';
 
 /** One cluster, as the CLI and the console show it. */
 export interface ClusterView {
@@ -33,6 +34,7 @@ export interface ClusterView {
   lastDrill?: OutcomeView;
   /** The times that a Restore accepts. Without `until`, the window reaches the present. */
   pitr?: { since: string; until?: string };
+  restores?: PartialRestoreView[];
   /** Some of `conditions`. Programs read this field, `backups` and `warnings`, so each keeps its types. */
   notes: Note[];
   /** The backup and drill conditions, if the spec enables them. */

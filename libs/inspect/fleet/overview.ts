@@ -113,6 +113,10 @@ export function historyRows(view: ClusterView, nowMs?: number): Row[] {
     outcomeRow('Last backup', view.lastBackup ?? noBackup, conditionOf('BackedUp'), nowMs),
     pitrRow(view, conditionOf('BackedUpContinuously')),
     outcomeRow('Last drill', view.lastDrill ?? noDrill, conditionOf('RestoreProven'), nowMs),
+    ...(view.restores ?? []).map(({ name, isRunning, message }) => ({
+      label: isRunning ? 'Restoring' : 'Restored',
+      text: `${name}: ${message}`,
+    })),
     // Otherwise it is a finding.
     ...(offsite?.verdict === 'good' ? [{ label: 'Offsite', text: offsite.message ?? offsite.title }] : []),
   ];

@@ -1,10 +1,12 @@
 import { formatKey } from '../../kube/key.ts';
 import { type KubeObject, labels } from '../../kube/object.ts';
 import type { Change } from '../../kube/watch.ts';
+import { engineName as restoreEngine } from '../../members/backup/restore-resource.ts';
 import type { Engine } from '../../reconciler/contract.ts';
 import type { Planner } from '../../reconciler/decide.ts';
 import type { Decision } from '../../reconciler/decision.ts';
 import { type ClusterView, viewCluster } from './cluster.ts';
+import { type PartialRestoreView, partialRestoresOf } from './restores.ts';
 
 /** The current state of all clusters, from API objects and decision records. */
 export interface ClusterState {
@@ -22,6 +24,7 @@ export interface KnownCluster {
   pods: KubeObject[];
   /** The record of its last reconcile. */
   decision: Decision | undefined;
+  restores?: PartialRestoreView[];
 }
 
 /** How many records without a resource are kept. A record may arrive before its resource. */
@@ -29,6 +32,7 @@ const maxStrays = 100;
 
 export function createClusterState(engines: readonly Engine[]): ClusterState {
   const resources = new Map(engines.map((engine) => [engine.name, new Map<string, KubeObject>()]));
+  const databases = new Set(engines.flatMap(({ name, roles }) => (roles ? [name] : [])));
   const pods = new Map<string, KubeObject>();
   const last = new Map<string, { decision: Decision; roles: Record<string, string> }>();
   const listed = new Set<string>();
@@ -48,13 +52,22 @@ export function createClusterState(engines: readonly Engine[]): ClusterState {
     const podsOf = Map.groupBy(pods.values(), ({ metadata: { namespace = 'default', labels: has = {} } }) =>
       formatKey({ engine: has[labels.engine] ?? '', namespace, name: has[labels.cluster] ?? '' }),
     );
+    const restoresOf = partialRestoresOf(resources.get(restoreEngine)?.values() ?? []);
     return [...resources].flatMap(([engine, objects]) =>
       [...objects.values()].map((resource) => {
         const key = keyOf(engine, resource);
         const { decision } = last.get(key) ?? {};
         // Ignore a record of a deleted resource with the same name.
         const own = decision?.resource?.uid === resource.metadata.uid ? decision : undefined;
-        return { engine, resource, pods: podsOf.get(key) ?? [], decision: own };
+        const { namespace = 'default', name } = resource.metadata;
+        const restores = databases.has(engine) ? restoresOf.get(`${namespace}/${name}`) : undefined;
+        return {
+          engine,
+          resource,
+          pods: podsOf.get(key) ?? [],
+          decision: own,
+          ...(restores && { restores }),
+        };
       }),
     );
   };
@@ -77,9 +90,10 @@ export function createClusterState(engines: readonly Engine[]): ClusterState {
     },
     clusters,
     views() {
-      const views = clusters().map(({ engine, resource, pods, decision }) =>
-        viewCluster(engine, resource, pods, decision && last.get(decision.key)),
-      );
+      const views = clusters().map(({ engine, resource, pods, decision, restores }) => ({
+        ...viewCluster(engine, resource, pods, decision && last.get(decision.key)),
+        ...(restores && { restores }),
+      }));
       return views.sort((a, b) => (a.key < b.key ? -1 : 1));
     },
   };

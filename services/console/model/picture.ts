@@ -53,7 +53,7 @@ export function hasMembers(engine: string): boolean {
 
 /** Roles, replication links and fault tolerance need the planner, which the page lacks for outside engines. */
 export function pictureOf(
-  { engine, resource, pods, decision }: KnownCluster,
+  { engine, resource, pods, decision, restores = [] }: KnownCluster,
   planner: Planner | undefined = plannerOf(engine),
 ): Picture {
   const facts = planner && decision && factsOf(planner, decision);
@@ -70,7 +70,7 @@ export function pictureOf(
     conditions,
     blocked,
     connection: connectionRows(view),
-    history: historyRows(view),
+    history: historyRows({ ...view, restores }),
     ...(lastPass && { lastPass }),
   };
 }

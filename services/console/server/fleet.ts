@@ -11,6 +11,7 @@ import type { WatchableKube } from '../../../libs/kube/client.ts';
 import { formatKey } from '../../../libs/kube/key.ts';
 import type { KubeObject } from '../../../libs/kube/object.ts';
 import { backupResource } from '../../../libs/members/backup/backup-resource.ts';
+import { restoreResource } from '../../../libs/members/backup/restore-resource.ts';
 import type { Log } from '../../../libs/service/log.ts';
 import { type Cluster, type KeptBackup, nameOf } from '../model/answers.ts';
 import { hasMembers, pictureOf } from '../model/picture.ts';
@@ -25,7 +26,9 @@ export interface Fleet {
   troubles(): ReadonlyMap<string, string>;
 }
 
-const shown = engines.filter(({ name, resource }) => hasMembers(name) || resource === backupResource);
+const shown = engines.filter(
+  ({ name, resource }) => hasMembers(name) || resource === backupResource || resource === restoreResource,
+);
 
 /** The interval of the API server's health check. A broken watch only goes silent. */
 const askEveryMs = 10_000;
@@ -43,7 +46,7 @@ export function createFleet(natsUrl: string | undefined): Fleet {
   function clustersOf(kube: string, state: ClusterState): Cluster[] {
     const known = state.clusters();
     const backups = Map.groupBy(
-      known.filter(({ engine }) => !hasMembers(engine)).map(({ resource }) => resource),
+      known.map(({ resource }) => resource).filter(({ kind }) => kind === backupResource.kind),
       originOf,
     );
     return known
@@ -109,7 +112,7 @@ export function createFleet(natsUrl: string | undefined): Fleet {
           ),
           natsUrl !== undefined &&
             followDecisions({ natsUrl, kube: id, log, since: 'last', signal }, (decision) => {
-              // Of a backup, only its resource is shown.
+              // Of a Backup or Restore, only its resource is shown.
               if (!hasMembers(decision.engine.name)) return;
               const isOf = ({ namespace }: (typeof scopes)[number]) =>
                 !namespace || decision.key.split('/')[1] === namespace;
@@ -130,8 +133,12 @@ export function createFleet(natsUrl: string | undefined): Fleet {
   };
 }
 
-const versionOf = ({ resource, pods, decision }: KnownCluster, backups: KubeObject[]): string =>
-  [decision?.id, ...[resource, ...pods, ...backups].map(({ metadata }) => metadata.resourceVersion)].join();
+const versionOf = ({ resource, pods, decision, restores }: KnownCluster, backups: KubeObject[]): string =>
+  [
+    decision?.id,
+    JSON.stringify(restores),
+    ...[resource, ...pods, ...backups].map(({ metadata }) => metadata.resourceVersion),
+  ].join();
 
 /** A backup's source cluster: `<kind>/<namespace>/<name>`. */
 function originOf({ metadata, spec }: KubeObject): string {

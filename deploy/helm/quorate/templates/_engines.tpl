@@ -221,7 +221,7 @@
   resources: [etcdclusters]
   verbs: [list, watch]
 - apiGroups: [quorate.io]
-  resources: [redises, postgreses, mongodbs, zookeepers, kafkas, cassandras, nats, apps, backups]
+  resources: [redises, postgreses, mongodbs, zookeepers, kafkas, cassandras, nats, apps, backups, restores]
   verbs: [list, watch]
 - apiGroups: [mysql.oracle.com]
   resources: [mysqlclusters]
