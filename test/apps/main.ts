@@ -10,6 +10,7 @@ import { runProgram } from '../support/program.ts';
 import { type App, workAgain } from './app.ts';
 import { listOf, readManifest, switchOver, untilReady } from './manifest.ts';
 import { install } from './packages.ts';
+import { restoreDatabases } from './restore.ts';
 import { Workplace } from './workplace.ts';
 
 const all = globSync('deploy/examples/apps/*.yaml')
@@ -22,6 +23,7 @@ Runs third-party programs on the four nodes, each from its example and its bindi
   NAME          ${all.join(', ')}
   --parallel N  so many at once (default: 1)
   --install     only installs their packages
+  --restore     then restores each program's Database as its tenant would, and undoes that
   --keep        leaves the clusters, and takes those of an earlier run. For nodes that are up: node test/apps/main.ts --keep`;
 
 function readOptions() {
@@ -31,6 +33,7 @@ function readOptions() {
       parallel: { type: 'string', default: '1' },
       install: { type: 'boolean' },
       keep: { type: 'boolean' },
+      restore: { type: 'boolean' },
     },
   });
   const unknown = positionals.filter((name) => !all.includes(name));
@@ -41,7 +44,12 @@ function readOptions() {
 
 const appOf = async (name: string): Promise<App> => (await import(`./programs/${name}.ts`)).app;
 
-async function play(name: string, { bench, dns = '' }: Site, keeps: boolean): Promise<void> {
+async function play(
+  name: string,
+  { bench, dns = '' }: Site,
+  keeps: boolean,
+  restores: boolean,
+): Promise<void> {
   const kubectl = createKubectl('kubectl', bench.kubeconfig);
   const [app, folder] = [await appOf(name), resolve(`.quorate/apps/${name}`)];
   const packages = await install(app.packages);
@@ -62,26 +70,31 @@ async function play(name: string, { bench, dns = '' }: Site, keeps: boolean): Pr
   await switchOver(kubectl, objects);
   const records = await workAgain(work, after);
   assert.ok(records.includes(before) && records.includes(after), `after the switchover it has: ${records}`);
+  if (restores) await restoreDatabases(kubectl, objects, work);
 }
 
-await runProgram(usage, readOptions, async ({ names, parallel, install: onlyInstalls, keep = false }) => {
-  const site = onlyInstalls ? undefined : await openNodes();
-  const limited = createLimiter(Number(parallel));
-  const results = names.map((name) =>
-    limited(async () => {
-      const startedMs = performance.now();
-      const took = () => `${name}, ${((performance.now() - startedMs) / 1000).toFixed(0)} s`;
-      try {
-        await (site ? play(name, site, keep) : install((await appOf(name)).packages));
-        console.log(`✔ ${took()}`);
-        return true;
-      } catch (error) {
-        console.log(
-          `✖ ${took()}: ${messageOf(error)}\n  see .quorate/apps/${name}/output.log, and rerun: npm run test:apps -- ${name}`,
-        );
-        return false;
-      }
-    }),
-  );
-  return (await Promise.all(results)).every(Boolean);
-});
+await runProgram(
+  usage,
+  readOptions,
+  async ({ names, parallel, install: onlyInstalls, keep = false, restore = false }) => {
+    const site = onlyInstalls ? undefined : await openNodes();
+    const limited = createLimiter(Number(parallel));
+    const results = names.map((name) =>
+      limited(async () => {
+        const startedMs = performance.now();
+        const took = () => `${name}, ${((performance.now() - startedMs) / 1000).toFixed(0)} s`;
+        try {
+          await (site ? play(name, site, keep, restore) : install((await appOf(name)).packages));
+          console.log(`✔ ${took()}`);
+          return true;
+        } catch (error) {
+          console.log(
+            `✖ ${took()}: ${messageOf(error)}\n  see .quorate/apps/${name}/output.log, and rerun: npm run test:apps -- ${name}`,
+          );
+          return false;
+        }
+      }),
+    );
+    return (await Promise.all(results)).every(Boolean);
+  },
+);

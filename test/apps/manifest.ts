@@ -12,7 +12,7 @@ import { until } from '../support/wait.ts';
 
 /** An example of deploy/examples/apps on the test cluster. */
 
-const engineFor = ({ kind }: KubeObject): Engine | undefined =>
+export const engineFor = ({ kind }: KubeObject): Engine | undefined =>
   engineNames.map(engineOf).find(({ type }) => type.kind === kind);
 
 /** No node can pull an image. That of ZooKeeper has bash and Temurin's Java, and the program's files are mounted into it. */

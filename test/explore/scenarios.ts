@@ -3,6 +3,7 @@ import { type Engine, engineOf, merged } from './engines.ts';
 import type { History } from './history.ts';
 import type { Step } from './step.ts';
 import { reachingCanaries } from './workloads/canaries.ts';
+import { teamWorkloads } from './workloads/teams.ts';
 
 /** `--scenario`: written histories that are alike for every engine. */
 
@@ -175,6 +176,49 @@ export const scenarios: Record<string, Scenario> = {
       ],
     },
   ],
+
+  /** A tenant gets its table back: undisturbed, and with an interruption in each phase. */
+  'partial-restore'({ name }) {
+    const round = (kind: string, ...steps: Step[]): Step[] => [
+      { do: 'restore-table', name: kind },
+      ...steps,
+      settle,
+      { do: 'check-table' },
+    ];
+    const at = (phase: string, step: Step): Step[] => [{ do: 'await-restore-phase', name: phase }, step];
+    const kill = { do: 'kill-restore-pod' };
+    const steps = [
+      ...[{ do: 'add-teams', name: '50' }, settle, ...round('dropped')],
+      ...round(
+        'replace',
+        ...at('check', kill),
+        ...at('recover', { do: 'churn-workers' }),
+        ...at('load', { do: 'delete-pod', member: 'leader' }),
+        ...at('compare', kill),
+      ),
+      ...round('database-replace', ...at('recover', { do: 'wait', seconds: 12 }), kill, ...at('load', kill)),
+    ];
+    return name in teamWorkloads ? [{ steps }] : [];
+  },
+
+  /** The timeline has the times of a table of 1 GiB, and of its whole cluster. */
+  'partial-restore-time': ({ name }) =>
+    name in teamWorkloads
+      ? [
+          {
+            start: { members: 1, storage: { size: '8Gi' } },
+            steps: [
+              ...[
+                { do: 'add-teams', name: '1024' },
+                settle,
+                { do: 'restore-table', name: 'beside' },
+                { do: 'check-table' },
+              ],
+              { do: 'restore-copy', name: 'pitr' },
+            ],
+          },
+        ]
+      : [],
 
   /** Every history has the canaries. This one takes the operations that work inside a database, without waiting for a draw. */
   canaries({ name }) {

@@ -81,6 +81,8 @@ export interface Driver {
   plantCanaries?(binding: Binding): Promise<void>;
   /** Creates logins as a DBA would, unless they exist. Returns the username and password of each. */
   addLogins?(access: Access): Promise<Binding[]>;
+  /** Inside `briefly`: a session in the binding's database, which runs statements of workloads/teams.ts. */
+  session?(binding: Binding): Promise<(statement: string) => Promise<unknown>>;
   /** That of the user `reports`. */
   changeUserPassword?(access: Access): Promise<void>;
 }

@@ -3,6 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { createRandom } from '../../support/random.ts';
 import { type Access, type Binding, type Connection, type Driver, lanes, loadPrefix } from './driver.ts';
 import { startTimer, timeOutage } from './outage-timer.ts';
+import { teamsOf } from './teams.ts';
 import { type Habits, keepWriting, type Report, textOf, type Writing } from './writer.ts';
 
 /** `main.ts ENGINE`: an application. It is a process of its own, so that it can have the cluster's DNS, or run on a node. */
@@ -44,6 +45,7 @@ const writeEverywhere = (): Promise<void> =>
 let stopTimer = (): number[] => [];
 
 const calls = {
+  ...teamsOf(driver),
   async bind(next: Binding): Promise<void> {
     binding = next;
   },

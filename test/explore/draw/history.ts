@@ -9,7 +9,9 @@ import type { History } from '../history.ts';
 import { faults } from '../operations/faults.ts';
 import type { Reach } from '../operations/operation.ts';
 import { maskedTables } from '../operations/staging.ts';
+import { restorePhases, tableRestores } from '../operations/teams.ts';
 import type { Step } from '../step.ts';
+import { teamWorkloads } from '../workloads/teams.ts';
 import { commandLines } from './commands.ts';
 import { type Edit, editsOf } from './edits.ts';
 import { companions, sidecar } from './values.ts';
@@ -157,6 +159,10 @@ function drawRound(drawing: Drawing): Step[] {
         { do: 'compare' },
       ],
     ],
+    [
+      reaches.includes('pod') && engine.name in teamWorkloads && !isSingle && 3,
+      () => drawTableRestore(drawing, ofPod),
+    ],
     [1, () => [{ do: 'recreate' }, { do: 'compare' }]],
     [reaches.includes('pod') && start['persistence'] !== false && 2, () => drawDisaster(drawing)],
     [
@@ -178,6 +184,28 @@ function drawRound(drawing: Drawing): Step[] {
       () => [{ do: 'change-user-password' }, { do: 'settle' }],
     ],
   ])();
+}
+
+/** A tenant restores its table, while something else happens in one phase of that. */
+function drawTableRestore(drawing: Drawing, edits: Edit[]): Step[] {
+  const { random } = drawing;
+  const meanwhile = choose<() => Step[]>(random, [
+    [3, () => drawFault(drawing)],
+    [2, () => [{ do: 'kill-restore-pod' }]],
+    [1, () => [{ do: 'switchover', member: 'follower' }]],
+    [1, () => [{ do: 'edit', spec: random.pick(edits).spec }]],
+    [1, () => [{ do: 'backup' }, { do: 'change-schema', name: String(random.below(1e6)) }]],
+    [1, () => [{ do: 'quorate', command: 'drops KEY' }]],
+  ]);
+  return [
+    ...[
+      { do: 'add-teams' },
+      { do: 'settle' },
+      { do: 'restore-table', name: random.pick(Object.keys(tableRestores)) },
+    ],
+    ...[{ do: 'await-restore-phase', name: random.pick(Object.keys(restorePhases)) }, ...meanwhile()],
+    ...[{ do: 'watch' }, { do: 'settle' }, { do: 'check-table' }, { do: 'compare' }],
+  ];
 }
 
 /** A member may fail while the cluster returns. */

@@ -195,7 +195,7 @@ export function valuesFor(engine: Engine): Record<string, Values> {
     // MongoDB needs five members for a physical one, and the sandbox has no snapshots.
     'backup.type':
       name === 'postgres'
-        ? { good: ['physical'], bad: ['snapshot'] }
+        ? { good: ['physical', 'dump'], bad: ['snapshot'] }
         : { good: ['logical'], bad: ['physical', 'snapshot'] },
     'backup.snapshotClassName': { good: ['reflink'], bad: ['missing'] },
     'backup.pods.resources': resources,

@@ -25,7 +25,7 @@ export async function completeBackup(run: Run): Promise<Run['backups'][number] |
 }
 
 /** The start of the PITR window, once the status has one. Amid faults and edits it may have none. */
-async function pitrSince(run: Run): Promise<string | undefined> {
+export async function pitrSince(run: Run): Promise<string | undefined> {
   const { cluster } = run;
   const since = () => {
     const { pitrSince: text } = cluster.resource?.status?.recovery ?? {};

@@ -15,6 +15,7 @@ import { plannedEdit } from './planned-edit.ts';
 import { resources } from './resources.ts';
 import { secrets } from './secrets.ts';
 import { staging } from './staging.ts';
+import { teamOperations } from './teams.ts';
 import { changeUserPassword } from './users.ts';
 import { waits } from './waits.ts';
 import { workers } from './workers.ts';
@@ -30,6 +31,7 @@ export const operations: Record<string, Operation> = {
   ...secrets,
   ...resources,
   ...staging,
+  ...teamOperations,
   ...adoption,
   ...faults,
   ...incidents,

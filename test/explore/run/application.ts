@@ -8,6 +8,7 @@ import { Availability } from '../checks/outage.ts';
 import type { Acknowledged } from '../checks/writes.ts';
 import type { Access, Binding, Role } from '../clients/driver.ts';
 import { type Client, resolvingBy, startClient } from '../clients/start.ts';
+import type { TeamWrites } from '../clients/teams.ts';
 import type { Report } from '../clients/writer.ts';
 
 /** The cluster of an application. */
@@ -151,6 +152,19 @@ export class Application {
 
   insert(entries: Record<string, string>): Promise<void> {
     return this.#client.call('insert', entries);
+  }
+
+  runAs(binding: Binding, statements: string[]): Promise<void> {
+    return this.#client.call('runAs', binding, statements);
+  }
+
+  writeAsTeam(team: string, binding: Binding, statement: string): Promise<void> {
+    return this.#client.call('writeAsTeam', team, binding, statement);
+  }
+
+  /** Since the last call. */
+  writesOfTeam(team: string): Promise<TeamWrites> {
+    return this.#client.call('writesOfTeam', team);
   }
 
   logIn(binding: Binding): Promise<boolean> {

@@ -38,6 +38,8 @@ interface CommandOptions {
   limitMs?: number;
   /** In a shell whose default namespace is not the cluster's. */
   isPasted?: true;
+  /** Another user's. */
+  kubeconfig?: string;
   /** The cluster may not be in a state for it. */
   mayRefuse?: boolean;
 }
@@ -175,7 +177,7 @@ export class Run {
   /** Runs a line that begins with `kubectl` or `quorate`, without a shell. Double quotes keep words together. */
   async command(
     line: string,
-    { input, limitMs = 120_000, isPasted, mayRefuse = false }: CommandOptions = {},
+    { input, limitMs = 120_000, isPasted, kubeconfig, mayRefuse = false }: CommandOptions = {},
   ): Promise<Ended> {
     const { bench, kubectl } = this.cluster.place;
     const [name, ...words] = [...line.matchAll(/"([^"]*)"|\S+/g)].map(([word, quoted]) => quoted ?? word);
@@ -185,8 +187,8 @@ export class Run {
         : [process.execPath, 'services/cli/main.ts', ...words];
     const env = {
       ...process.env,
-      KUBECONFIG: isPasted ? bench.kubeconfig : kubectl.kubeconfigPath,
-      NATS_URL: bench.natsUrl,
+      KUBECONFIG: kubeconfig ?? (isPasted ? bench.kubeconfig : kubectl.kubeconfigPath),
+      NATS_URL: kubeconfig ? undefined : bench.natsUrl,
     };
     const result = await new Promise<Ended>((resolve) => {
       const { stdin } = execFile(

@@ -32,7 +32,10 @@ async function whatIsPending({ cluster }: Run): Promise<string | undefined> {
   const late =
     members.find((pod) => !isTrue(pod, 'Ready') || pod.metadata.deletionTimestamp) ??
     requests.find((request) => !isTrue(request, 'Complete') && !hasFailed(request));
-  return late && `${late.kind} ${late.metadata.name} is not ready: ${conditionOf(late, 'Ready')?.message}`;
+  if (!late) return undefined;
+  // A Restore in a new phase has made progress.
+  const phase = late.kind === 'Restore' ? ` (${conditionOf(late, 'Complete')?.reason})` : '';
+  return `${late.kind} ${late.metadata.name} is not ready${phase}: ${conditionOf(late, 'Ready')?.message}`;
 }
 
 /** Pastes the commands of the first way out that has any, and the first one that `quorate recover` offers. They excuse nothing. */

@@ -117,6 +117,16 @@ export const driver: Driver = {
     await on('primary', 'app', { createUser: 'by_hand', pwd: passwordByHand, roles: [] })(access);
     return [loginByHand];
   },
+  async session(binding) {
+    const database = (await open(binding)).db(binding['database']);
+    return async (statement) => {
+      const { writeErrors: [error] = [] } = await database.command({
+        ...JSON.parse(statement),
+        writeConcern: { w: 'majority' },
+      });
+      if (error) throw new Error(error.errmsg);
+    };
+  },
   changeUserPassword: on('primary', 'app', { updateUser: 'reports', pwd: passwordByHand }),
   byHand: {
     'change-setting': on('member', 'admin', { profile: 0, slowms: 137 }),

@@ -96,6 +96,11 @@ export const driver: Driver = {
     await onPrimary(`CREATE USER IF NOT EXISTS by_hand IDENTIFIED BY '${passwordByHand}'`)(access);
     return [loginByHand];
   },
+  async session(binding) {
+    const query = await open(binding);
+    await query(`USE ${binding['database']}`);
+    return (statement) => query(statement);
+  },
   changeUserPassword: onPrimary(`ALTER USER reports IDENTIFIED BY '${passwordByHand}'`),
   // The binding's user is root, so it acts for an owner.
   plantCanaries: (binding) =>

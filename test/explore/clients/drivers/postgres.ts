@@ -105,6 +105,10 @@ export const driver: Driver = {
     )({ ...access, member: loginOf(access.binding).host });
     return [loginByHand, { ...loginByHand, username: 'postgres' }];
   },
+  async session(binding) {
+    const client = await open(binding);
+    return (statement) => client.query(statement);
+  },
   changeUserPassword: onMember(`ALTER ROLE reports PASSWORD '${passwordByHand}'`),
   byHand: {
     'change-setting': alterSystem("work_mem = '1234kB'"),
