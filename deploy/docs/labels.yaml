@@ -36,6 +36,7 @@ Internal annotations on resources:
   accepted-spec: The last valid and approved spec.
   asked-by: The release that has requested this resource.
   format: The version of the stored state. Also on owned objects.
+  requested-by: On a Restore that works for a tenant. The namespace, name and uid of the tenant's Restore.
   held-by: The release that manages this resource. Absent for the main release.
   identity: The first release's name for `quorate.io/notes`.
   reset-connections: On a fenced pod. The ports whose connections the node agents reset, and until when.
@@ -47,6 +48,7 @@ Internal annotations on resources:
   tenants: The other namespaces that have Users, Databases or Topics in the cluster.
   user: On a Secret, the User that it belongs to.
   owns: "On a Database or Topic with `deletionPolicy: Delete`, the data that its deletion drops."
+  partial-restore: A finalizer. It holds the Restore of a database or table until its half-loaded copy is dropped.
   delete-data: A finalizer. It holds a Database or Topic until its data is deleted.
   rollout: The pod spec and the images that last worked, and the trial of a later one.
   inherited-metadata: The `spec.inheritedMetadata` that the objects have.
