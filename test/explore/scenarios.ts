@@ -87,6 +87,11 @@ function onClass({ name }: Engine, storageClassName: string): Fields {
     : { storage: { class: storageClassName } };
 }
 
+const withVolumeOf = (name: string, size: string): Fields =>
+  name === 'mysql'
+    ? { volumeClaimTemplate: { spec: { resources: { requests: { storage: size } } } } }
+    : { storage: { size } };
+
 const nodeLost = (returns: boolean): Step[] => [
   ...onLeader('drain', { do: 'watch' }),
   ...['delete-node', 'taint-node'].flatMap((fault) =>
@@ -206,14 +211,12 @@ export const scenarios: Record<string, Scenario> = {
     name in teamWorkloads
       ? [
           {
-            start: { members: 1, storage: { size: '8Gi' } },
+            start: { members: 1, ...withVolumeOf(name, '8Gi') },
             steps: [
-              ...[
-                { do: 'add-teams', name: '1024' },
-                settle,
-                { do: 'restore-table', name: 'beside' },
-                { do: 'check-table' },
-              ],
+              { do: 'add-teams', name: '1024' },
+              settle,
+              { do: 'restore-table', name: 'beside' },
+              { do: 'check-table' },
               { do: 'restore-copy', name: 'pitr' },
             ],
           },
