@@ -37,6 +37,11 @@ test('an error never quotes the storage credentials', async () => {
   }
 });
 
+test('a key of secretKeys that the Secret lacks is named, and the standard key is not used instead', async () => {
+  const gcs = { bucket: 'b', secret: 's', secretKeys: { credentials: 'constructor' } };
+  await assert.rejects(openStore({ gcs }, { 'credentials.json': '{}' }, folder), /has no constructor/);
+});
+
 test('the prefix of a PVC is a folder, however it is spelt, and stays inside the volume', async () => {
   const opened = (prefix: string) => openStore({ claim: { name: 'backups', prefix } }, {}, folder);
   await (await opened('/nightly')).write('a/data', Readable.from(['one']), signal);

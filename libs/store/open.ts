@@ -6,18 +6,21 @@ import { storeErrorOf } from './errors.ts';
 import { patient } from './idle-timeout.ts';
 import { sender, silenceMs } from './requests.ts';
 import { resuming } from './resume.ts';
+import { withStandardKeys } from './secret.ts';
 import { type Backend, type Store, withList } from './store.ts';
 
 /**
- * Sends no request, and loads only the SDK that is needed. `secret` has the entries of the destination's Secret;
+ * Sends no request, and loads only the SDK that is needed. `entries` are those of the destination's Secret;
  * without one, ambient credentials are used. `mounted` is the mount path of a PVC. For `outageMs`, see `sender`.
  */
 export async function openStore(
-  { s3, azure, gcs, claim }: StoreDestination,
-  secret: Record<string, string>,
+  to: StoreDestination,
+  entries: Record<string, string>,
   mounted: string,
   outageMs = 0,
 ): Promise<Store> {
+  const { s3, azure, gcs, claim } = to;
+  const secret = withStandardKeys(to, entries);
   const send = sender(outageMs);
   if (s3) return below(s3.prefix, await (await import('./s3.ts')).openS3(s3, secret, send), silenceMs);
   if (azure)

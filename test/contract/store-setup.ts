@@ -62,8 +62,13 @@ export const stores: Record<string, () => Promise<TestStore>> = {
       endpoint: server.url,
       forcePathStyle: true,
       secret: 's3',
+      secretKeys: { secretAccessKey: 'ACCESS_SECRET_KEY' },
     };
-    const keys = (key: string) => ({ AWS_ACCESS_KEY_ID: 'quorate', AWS_SECRET_ACCESS_KEY: key });
+    const keys = (key: string) => ({
+      AWS_ACCESS_KEY_ID: 'quorate',
+      AWS_SECRET_ACCESS_KEY: 'that of another bucket',
+      ACCESS_SECRET_KEY: key,
+    });
     return {
       ...(await opened(server, { s3 }, { s3: { ...s3, bucket: 'nowhere' } }, keys('ours-alone'))),
       refused: await openStore({ s3 }, keys('theirs'), ''),

@@ -4,6 +4,7 @@ import type { ReadableKube } from '../../kube/kube.ts';
 import { type KubeObject, type ResourceType, resourceTypes } from '../../kube/object.ts';
 import { didYouMean } from '../../members/observe/settings.ts';
 import type { MissingObject } from '../../reconciler/contract.ts';
+import { type BucketKind, keysOf } from '../../store/destination.ts';
 import type { Companion } from './manifest.ts';
 import { fieldsIn, type SpecField } from './spec-fields.ts';
 
@@ -41,14 +42,18 @@ type Keys = (parent: SpecField['parent']) => string[];
 
 const passwordKey: Keys = ({ secretKey = 'password' }) => [String(secretKey)];
 const selectedKey: Keys = ({ key }) => [String(key)];
+const bucketKeys =
+  (kind: BucketKind): Keys =>
+  ({ secretKeys }) =>
+    keysOf(kind, Object(secretKeys)).map(({ key }) => key);
 
 /** By the path of the field that has the name. The first match counts. */
 const referring: [path: RegExp, type: ResourceType, keys?: Keys][] = [
   [/^spec\.(password\.secret|users\.\d+\.secret|rootPasswordSecret\.name)$/, secret, passwordKey],
   [/^spec\.(tls\.secret|sslSecret\.name)$/, secret, () => ['ca.crt', 'tls.crt', 'tls.key']],
-  [/\.s3\.secret$/, secret, () => ['AWS_ACCESS_KEY_ID', 'AWS_SECRET_ACCESS_KEY']],
-  [/\.azure\.secret$/, secret, () => ['AZURE_STORAGE_ACCOUNT', 'AZURE_STORAGE_KEY']],
-  [/\.gcs\.secret$/, secret, () => ['credentials.json']],
+  [/\.s3\.secret$/, secret, bucketKeys('s3')],
+  [/\.azure\.secret$/, secret, bucketKeys('azure')],
+  [/\.gcs\.secret$/, secret, bucketKeys('gcs')],
   [/\.encryption\.secret$/, secret, () => ['key']],
   [/\.secretKeyRef\.name$/, secret, selectedKey],
   [/^spec\.(source\.secret|TLS\..*Secret)$/, secret],
@@ -74,8 +79,8 @@ function referencesIn(spec: unknown): Reference[] {
   return fieldsIn(spec).flatMap((field) => {
     const { path, value: name, parent } = field;
     if (typeof name !== 'string' || name === '' || parent['optional'] === true) return [];
-    const [, type = issuerTypeOf(field), keysOf] = referring.find(([pattern]) => pattern.test(path)) ?? [];
-    return type ? [{ path, type, name, keys: keysOf?.(parent) ?? [] }] : [];
+    const [, type = issuerTypeOf(field), keysIn] = referring.find(([pattern]) => pattern.test(path)) ?? [];
+    return type ? [{ path, type, name, keys: keysIn?.(parent) ?? [] }] : [];
   });
 }
 
