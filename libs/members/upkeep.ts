@@ -1,6 +1,7 @@
 import type { Step } from '../reconciler/contract.ts';
 import { adoptionDueMs, adoptionSteps } from './adoption/objects.ts';
 import type { Turn } from './arbiter/order.ts';
+import { generatePasswords } from './auth/generated-password.ts';
 import { ensurePasswordCopy } from './auth/password-copy.ts';
 import { userBindingSteps } from './auth/user-bindings.ts';
 import { archiverSteps } from './backup/archiving.ts';
@@ -88,6 +89,7 @@ export function withUpkeep<Where extends World>(
     ...finderSteps(seen),
     ...annotateZones(seen),
     ...ensureMetricsPassword(seen),
+    ...generatePasswords(seen),
     ...ensurePasswordCopy(seen),
     // A copy's first start waits for its policy. A repair does not.
     ...ensureEgressPolicy(seen, !isOpen(notes) && isChosen('createPod')),

@@ -101,7 +101,7 @@ const fields = z.object({
 export const mongodbSpec = fields
   .superRefine(checkTenants)
   .superRefine(checkOplogSize)
-  .superRefine(checkAccess('app', reserved))
+  .superRefine(checkAccess('app', reserved, /^app$/))
   .superRefine(checkAdvertising())
   .superRefine(checkGrants((name) => name === 'app'))
   .superRefine((spec, context) => {

@@ -151,12 +151,12 @@ const fields = z.looseObject({
   paused,
 });
 
-/** Built-in user and database names. */
+/** The names of the built-in databases, and of Quorate's account. */
 export const reservedNames = /^(quorate|mysql|sys|information_schema|performance_schema)$/;
 
 export const mysqlSpec = fields
   .superRefine(checkTenants)
-  .superRefine(checkAccess('root', reservedNames))
+  .superRefine(checkAccess('root', reservedNames, /^quorate$/))
   .superRefine(checkGrants(() => false))
   .superRefine((spec, context) => {
     if (spec.multiMaster && spec.backup?.continuous) {

@@ -4,7 +4,7 @@ import { z } from 'zod';
 
 const linePrefix = '# hba ';
 
-const names = /^[a-z][a-z0-9_-]{0,62}(,[a-z][a-z0-9_-]{0,62})*$/;
+const names = /^[A-Za-z][\w-]{0,62}(,[A-Za-z][\w-]{0,62})*$/;
 const address = z.union([z.cidrv4(), z.cidrv6(), z.enum(['all', 'samehost', 'samenet'])]);
 
 const fieldsOf = (rule: string): string[] => rule.trim().split(/ +/);

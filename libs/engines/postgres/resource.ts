@@ -34,13 +34,13 @@ import { upgradeMethods } from './pod/major-upgrade.ts';
 import { pooler } from './pooler/spec.ts';
 import { setupFields } from './setup.ts';
 import { excluded } from './source/settings.ts';
-import { restrictedOptions, roleOptions } from './users.ts';
+import { checkRoles, restrictedOptions, roleOptions } from './users.ts';
 
 /** More replicas only slow down commits, which wait for a share of them. */
 export const maxMembers = 9;
 
-/** Built-in role and database names. */
-const reserved = /^(postgres|public|none|template[01]|pg_.*)$/;
+const reservedDatabases = /^(postgres|public|none|template[01]|pg_.*)$/;
+const reservedRoles = /^(public|none|pg_.*)$/;
 
 const officialImage = 'docker.io/library/postgres';
 
@@ -111,7 +111,8 @@ const fields = z.object({
 
 export const postgresSpec = fields
   .superRefine(checkTenants)
-  .superRefine(checkAccess('app', reserved))
+  .superRefine(checkAccess('app', reservedDatabases, reservedRoles))
+  .superRefine(checkRoles)
   .superRefine(checkGrants((name) => name === 'app'))
   .superRefine(({ version, locale: asked, logging: log, databases = [] }, context) => {
     const refuse = (...path: PropertyKey[]) =>

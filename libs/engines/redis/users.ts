@@ -108,7 +108,7 @@ export function rightsIn(list: string[], name: string): Right[] {
 export const markerOf = (name: string, version: string): string => `${name}:${version}`;
 
 export const userOfMarker = (marker: string): string | undefined =>
-  /^([a-z][a-z0-9_-]*):[0-9a-f]{12}$/.exec(marker)?.[1];
+  /^([A-Za-z][\w-]*):[0-9a-f]{12}$/.exec(marker)?.[1];
 
 /** The version of each managed user, from ACL USERS. A user that was deleted by hand has an empty one. */
 export function usersIn(names: string[]): { users?: Record<string, string> } {

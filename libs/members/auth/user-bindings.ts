@@ -8,6 +8,7 @@ import { sharedStep } from '../steps/builder.ts';
 import { publishedFiles } from '../tls/files.ts';
 import type { World } from '../world.ts';
 import { type Address, addressFor, type BindingFact, readBindingNamed } from './binding.ts';
+import { passwordSourceOf } from './generated-password.ts';
 import { passwordSecretName } from './password.ts';
 import type { User } from './users.ts';
 
@@ -17,7 +18,7 @@ import type { User } from './users.ts';
  */
 
 export const userBindingName = (cluster: string, user: string): string =>
-  `${cluster}-${user.replaceAll('_', '-')}-binding`;
+  `${cluster}-${user.toLowerCase().replaceAll('_', '-')}-binding`;
 
 /**
  * The common name of a user's client certificate. That of the members is a Secret's name, which has no colon, so the two never match.
@@ -113,12 +114,13 @@ export function userBindingSteps(
     const mayCreate = state === 'missing' && (hasUsers || user.name === asked.user);
     if (state !== 'outdated' && !mayCreate) return [];
     const name = userBindingName(cluster.name, user.name);
+    const { secret, secretKey } = passwordSourceOf(cluster.name, user);
     const args: ApplyBinding = {
       metadata: metadata(rules, cluster, name),
       address: addressOfUser(rules, cluster, asked, user),
       passwordVersion: null,
-      ...(user.secret !== undefined && { passwordFrom: user.secret }),
-      ...(user.secretKey !== undefined && { passwordKey: user.secretKey }),
+      ...(secret !== undefined && { passwordFrom: secret }),
+      ...(secretKey !== undefined && { passwordKey: secretKey }),
       authority: publishedFiles(pods, template.tls?.clients?.own, template) ?? null,
     };
     const why = `Secret ${name}: holds the connection details of user ${user.name}`;

@@ -37,7 +37,7 @@ export type UserOptions = z.infer<typeof userOptions> & Record<string, unknown>;
 const isSet = (value: unknown): boolean =>
   typeof value === 'object' ? Object.keys(value ?? {}).length > 0 : Boolean(value);
 
-const ofLogin = ['name', 'secret', 'secretKey', 'externalPassword', 'database', 'grants'];
+const ofLogin = ['name', 'secret', 'secretKey', 'externalPassword', 'rotation', 'database', 'grants'];
 
 /** Turns an entry of `spec.users` into a `User`. */
 export function withOptions<Entry extends { name: string }>(entry: Entry): Entry & { options?: UserOptions } {

@@ -10,7 +10,9 @@ export const passwordSource = z.object({
     .string()
     .min(1)
     .optional()
-    .describe("Secret with the user's password. Changing the Secret changes the password in the database."),
+    .describe(
+      "Secret with the user's password. Changing the Secret changes the password in the database. Without it, a password is generated.",
+    ),
   secretKey: z
     .string()
     .regex(/^[\w.-]{1,253}$/, 'must be a key of a Secret')
@@ -23,6 +25,12 @@ export const passwordSource = z.object({
       'Another tool, such as Vault, sets the password in the database. Quorate manages only the rights, and the binding has no password.',
     ),
 });
+
+export const rotation = z
+  .string()
+  .max(100)
+  .optional()
+  .describe('Any text, such as a date. Each new value generates a new password.');
 
 export type PasswordSource = z.infer<typeof passwordSource>;
 

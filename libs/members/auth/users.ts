@@ -14,10 +14,11 @@ import {
 import type { Cause } from '../feature.ts';
 import { hasPrefix } from '../spec/tenants.ts';
 import type { World } from '../world.ts';
+import { isGenerated, passwordSourceOf } from './generated-password.ts';
 import { tenancyChange } from './revocation.ts';
 import { userBindingCauses, userBindingName } from './user-bindings.ts';
 import { type UserOptions, withRolesThat } from './user-options.ts';
-import { keyOf, passwordSource, readPasswordFrom } from './user-password.ts';
+import { keyOf, passwordSource, readPasswordFrom, rotation } from './user-password.ts';
 
 /**
  * Additional users and their databases: the schemas of `spec.users` and `spec.databases`, and the changes that make the server match
@@ -33,8 +34,8 @@ const accessName = (longest: number) =>
     .string()
     .max(longest)
     .regex(
-      /^[a-z][a-z0-9_-]*$/,
-      'must start with a lower-case letter, and contain only lower-case letters, digits, _ and -',
+      /^[A-Za-z][A-Za-z0-9_-]*$/,
+      'must start with a letter, and contain only letters, digits, _ and -',
     );
 
 /** `longestName`: the database's length limit. */
@@ -43,6 +44,7 @@ export const usersNamed = (longestName = 63) =>
     z.object({
       name: accessName(longestName).describe('User name.'),
       ...passwordSource.shape,
+      rotation,
     }),
   );
 
@@ -117,10 +119,10 @@ interface Asked {
   databases?: Database[] | undefined;
 }
 
-/** Rejects users whose binding Secrets would have the same name, and those without exactly one source of their password. */
+/** Rejects users whose binding Secrets would have the same name, and those with two sources of their password. */
 function checkLogins(users: User[], context: z.RefinementCtx): void {
   const byBinding = new Map<string, string>();
-  for (const [index, { name, secret, secretKey, externalPassword }] of users.entries()) {
+  for (const [index, { name, secret, secretKey, externalPassword, rotation: rotated }] of users.entries()) {
     const refuse = (field: string, message: string) =>
       context.addIssue({ code: 'custom', path: ['users', index, field], message });
     const other = byBinding.get(userBindingName('', name)) ?? name;
@@ -128,23 +130,32 @@ function checkLogins(users: User[], context: z.RefinementCtx): void {
     if (other !== name) refuse('name', `${name} would share its binding Secret with ${other}`);
     if (externalPassword && (secret ?? secretKey))
       refuse('externalPassword', 'conflicts with secret and secretKey');
-    if (!externalPassword && secret === undefined)
-      refuse('secret', 'is required: name the Secret with the password');
+    else if (secretKey !== undefined && secret === undefined) refuse('secretKey', 'needs secret');
+    if (rotated !== undefined && (externalPassword || secret !== undefined))
+      refuse('rotation', 'applies only to a generated password: remove it, or secret and externalPassword');
   }
 }
 
-/** Rejects duplicate or reserved names, and unknown owners. */
+/**
+ * Rejects duplicate or reserved names, and unknown owners. Names that differ only in case count as equal, because some servers
+ * cannot have both. `reservedUsers`: if the reserved names of users are not those of databases.
+ */
 export const checkAccess =
-  (user: string, reserved: RegExp) =>
+  (user: string, reserved: RegExp, reservedUsers = reserved) =>
   ({ users: some = [], databases: others = [] }: Asked, context: z.RefinementCtx): void => {
     for (const [field, items] of Object.entries({ users: some, databases: others })) {
-      const names = items.map(({ name }) => name);
+      const lowered = items.map(({ name }) => name.toLowerCase());
+      const builtIn = field === 'users' ? reservedUsers : reserved;
       const refuse = (index: number, message: string) =>
         context.addIssue({ code: 'custom', path: [field, index, 'name'], message });
-      for (const [index, name] of names.entries()) {
-        if (name === user || reserved.test(name) || name.startsWith('quorate-'))
+      for (const [index, { name }] of items.entries()) {
+        const lower = name.toLowerCase();
+        if (lower === user || builtIn.test(lower) || lower.startsWith('quorate-'))
           refuse(index, `${name} is reserved: choose another name`);
-        if (names.indexOf(name) < index) refuse(index, `${name} is listed twice`);
+        const first = lowered.indexOf(lower);
+        const other = items[first]?.name;
+        if (first < index)
+          refuse(index, other === name ? `${name} is listed twice` : `${name} differs from ${other} only in case`);
       }
     }
     checkLogins(some, context);
@@ -195,8 +206,10 @@ export async function readUserPasswords(
   context: ObserveContext,
   asked: User[],
 ): Promise<Map<string, string | undefined>> {
+  const { namespace, name: cluster } = context.key;
   const read = asked.map(
-    async (user) => [user.name, await readPasswordFrom(context, context.key.namespace, user)] as const,
+    async (user) =>
+      [user.name, await readPasswordFrom(context, namespace, passwordSourceOf(cluster, user))] as const,
   );
   return new Map(await Promise.all(read));
 }
@@ -364,7 +377,7 @@ export function accessCauses(world: World): Cause[] {
       ? [cause({ name: template.user ?? 'default', secret: missingSecret }, 'correct its name in the spec')]
       : []),
     ...(template.users ?? [])
-      .filter(({ name, isOwn, origin }) => versions[name] === null && !isOwn && !origin)
+      .filter((user) => versions[user.name] === null && !user.isOwn && !user.origin && !isGenerated(user))
       .map((user) => cause(user, 'remove the user from spec.users')),
     ...userBindingCauses(world),
   ];

@@ -141,7 +141,7 @@ export function checkTenants({ tenants = [], ...spec }: WithTenants, context: z.
   }
   for (const field of ['users', 'databases', 'topics'] as const)
     for (const [index, { name }] of (spec[field] ?? []).entries()) {
-      const owner = tenants.find((each) => owns(each, name));
+      const owner = tenants.find((each) => owns(each, field === 'topics' ? name : name.toLowerCase()));
       if (owner)
         refuse([field, index, 'name'], `${name} belongs to namespace ${owner.namespace} in spec.tenants`);
     }

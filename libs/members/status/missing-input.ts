@@ -1,4 +1,5 @@
 import type { Condition } from '../../reconciler/contract.ts';
+import { awaitingPassword } from '../auth/generated-password.ts';
 import { unissuedCause } from '../tls/causes.ts';
 import { namesAwaited } from '../tls/issuing.ts';
 import type { World } from '../world.ts';
@@ -21,6 +22,11 @@ export function withMissingInput(world: World, condition: Condition): Condition 
   if (awaited.length > 0) {
     const message = `spec.tls.names is not in force: the certificate does not list ${awaited.join(', ')} yet`;
     return { ...condition, status: 'False', reason: 'CertificateMissing', message };
+  }
+  const [user] = condition.status === 'True' ? awaitingPassword(world) : [];
+  if (user) {
+    const message = `spec.users is not in force: the password of ${user.name} has not been generated yet`;
+    return { ...condition, status: 'False', reason: 'PasswordMissing', message };
   }
   if (
     facts.missingSecret === undefined ||

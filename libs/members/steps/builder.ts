@@ -108,6 +108,11 @@ export const sharedStep = declareSteps<SharedActions & ExpectedActions>()({
     disrupts: 'never',
     does: 'Creates the Secret with the password of the metrics exporter.',
   },
+  generatePassword: {
+    effect: 'none',
+    disrupts: 'never',
+    does: 'Generates the password of a user in `spec.users`.',
+  },
   changePassword: { effect: 'none', disrupts: 'never', does: 'Advances a password rotation by one phase.' },
   keepPassword: {
     effect: 'none',

@@ -52,7 +52,7 @@ function userOf(rules: Rules, host: Host, base: object, holder: Holder, bounds: 
   if (!timing.success) return problemsIn(timing.error);
   if (unknown) return `spec.${unknown}: does not apply to the kind ${rules.resource.kind}`;
   if (origin.name.length > maxResourceName) return `metadata.name: is longer than ${maxResourceName}`;
-  if (name.startsWith('quorate')) return `spec.name: ${name} is reserved: choose another name`;
+  if (name.toLowerCase().startsWith('quorate')) return `spec.name: ${name} is reserved: choose another name`;
   const defaults = userDefaults?.(name, tenant && prefixOf(tenant));
   const { fields, denied, allowed } = confined(host, holder, { ...defaults, ...asked }, bounds);
   const { database: standard } = rules.template(base);

@@ -88,6 +88,9 @@ function tenantResourceOf(kind: TenantKind, object: KubeObject, wantsFinalizer: 
 const tenantOf = ({ tenants = [] }: Host, namespace: string): Tenant | undefined =>
   tenants.find((each) => each.namespace === namespace);
 
+/** Some servers cannot have two users or databases whose names differ only in case. */
+const caseOf = (kind: TenantKind, name: string): string => (kind === 'Topic' ? name : name.toLowerCase());
+
 type Refusal = [reason: Reason, message: string];
 
 function whyNotAllowed(host: Host, kind: TenantKind, namespace: string, name: string): Refusal | undefined {
@@ -98,7 +101,7 @@ function whyNotAllowed(host: Host, kind: TenantKind, namespace: string, name: st
     return ['NotAllowed', `${title} allows namespace ${namespace} no ${kind}s: see its spec.tenants`];
   if (tenant && !owns(tenant, name))
     return ['NotAllowed', `the names of namespace ${namespace} must start with ${prefixOf(tenant)}_`];
-  const owner = tenants.find((each) => each !== tenant && owns(each, name));
+  const owner = tenants.find((each) => each !== tenant && owns(each, caseOf(kind, name)));
   if (owner) return ['NameConflict', `${name} belongs to namespace ${owner.namespace}`];
   return undefined;
 }
@@ -156,7 +159,7 @@ export function admit(
     })
     .sort((a, b) => (a.order < b.order ? -1 : 1));
   const found: Admission = { holders: [], deletions: [], reports: [] };
-  const { keyOf = String } = host;
+  const { keyOf = (name: string): string => caseOf(kind, name) } = host;
   const listed = new Map(host.listed.map((name) => [keyOf(name), name]));
   const held = new Map<string, { name: string; by: string }>();
   const counts = new Map<string, number>();

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import type { ResourceDefinition } from '../../kube/definition.ts';
 import type { KubeObject, ResourceType } from '../../kube/object.ts';
+import { rotation } from '../auth/user-password.ts';
 import { duration } from '../spec/duration.ts';
 import { maxSpecBytes, objectName, type TenantKind } from '../spec/tenants.ts';
 
@@ -22,11 +23,7 @@ export const deletionPolicy = z
   .describe('With Delete, deleting this resource deletes the data.');
 
 export const passwordFields = {
-  rotation: z
-    .string()
-    .max(100)
-    .optional()
-    .describe('Any text, such as a date. Each new value generates a new password.'),
+  rotation,
   keepPreviousPassword: duration
     .default('1h')
     .describe('How long the previous password still works, if the database can have two.'),

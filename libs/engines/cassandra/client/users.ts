@@ -28,7 +28,7 @@ const rolesIn = async ({ query }: Session): Promise<string[]> =>
 
 /** The user and the version of its password, if this role is Quorate's marker. A DBA's own roles may have a colon too. */
 export const markerIn = (role: string): string[] | undefined =>
-  /^([a-z][a-z0-9_-]*):([0-9a-f]{12})$/.exec(role)?.slice(1);
+  /^([A-Za-z][\w-]*):([0-9a-f]{12})$/.exec(role)?.slice(1);
 
 /** The password version of each user. */
 export const usersIn = async (session: Session): Promise<Record<string, string>> =>

@@ -172,7 +172,7 @@ export function accessKeeper(askIn: AskIn): UserAdmin {
         databases: { name: string }[];
       };
       // MongoDB would grant the role, and then refuse every write.
-      const other = databases.find((each) => each.name !== name && each.name.toLowerCase() === name);
+      const other = databases.find((each) => each.name !== name && each.name.toLowerCase() === name.toLowerCase());
       if (other && isPrivate)
         throw new Error(`${name} collides with the database ${other.name}, which differs only in case`);
       const roles = [{ role: ownerRole, db: name }];

@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import type { Grant, UserAdmin } from '../../../sdk/internal/plan.ts';
+import { mysqlError } from '../errors.ts';
 import { membersUser } from '../pod/start.ts';
 import { keepOptions } from './account-options.ts';
 import { allOf, attributesOf, endSessions, isPlainName, setAttributes } from './accounts.ts';
@@ -138,6 +139,9 @@ export const userAdmin = (ask: Ask): UserAdmin => ({
   keepOptions: (name, options) => keepOptions(ask, name, options),
 
   async keepDatabase(name, owner, _isPrivate, locale) {
+    // The server would store another name, which Quorate would then not find.
+    if (name !== name.toLowerCase() && (await ask('SELECT 1 FROM DUAL WHERE @@lower_case_table_names <> 0')).length > 0)
+      throw mysqlError('MYSQL_REFUSED', `with lower_case_table_names, the database ${name} must be named ${name.toLowerCase()}`);
     // A name that cannot be granted is refused before it exists.
     if (owner !== 'root') await allOf(ask, name);
     // One that was dropped by hand gets its setup again.

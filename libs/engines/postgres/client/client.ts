@@ -372,7 +372,7 @@ export const connectPostgres: Connect = (ip, options) => {
         logInAs(ip, options, { user: setup.owner?.name ?? '', password, database: setup.database }),
       ),
 
-    ...userAdmin(ask, queryValue<boolean>),
+    ...userAdmin(ask, queryValue<boolean>, options.password),
     ...slotAdmin(ask, awaitTrue),
     ...standbyAdmin({
       ...{ ask, awaitTrue, set, isReplicated },

@@ -1,6 +1,7 @@
 import { createHash, createHmac, pbkdf2Sync, randomBytes } from 'node:crypto';
 import type { UserAdmin } from '../../../sdk/internal/plan.ts';
 import { progressSetting } from '../source/copy.ts';
+import { builtInSuperuser } from '../users.ts';
 import type { RunSql } from './connection.ts';
 import { escapeIdentifier, escapeLiteral } from './driver.ts';
 import { grantContents, privateSetting, renewGrants, replaceGrants } from './grants.ts';
@@ -27,7 +28,7 @@ export const managedDatabases = `(SELECT json_object_agg(datname, CASE line WHEN
 export const userDrift = `${revokedUsers} AS "revokedUsers",
   (SELECT json_agg(DISTINCT rolname) FROM ${marks} JOIN pg_roles ON oid = setrole, unnest(setconfig) AS line
     WHERE setdatabase = 0 AND ${isKept} AND NOT pg_is_in_recovery()
-      AND (NOT rolcanlogin OR rolconnlimit = 0 OR rolvaliduntil < now())) AS "lockedUsers"`;
+      AND (NOT rolcanlogin AND '${revokedSetting}=yes' <> ALL (setconfig) OR rolconnlimit = 0 OR rolvaliduntil < now())) AS "lockedUsers"`;
 
 /**
  * The verifier for the role's password. It keeps the salt, so it changes only with the password: PgBouncer logs in with keys
@@ -56,18 +57,24 @@ const closeTemplate = (run: RunSql): Promise<unknown> =>
   run(`REVOKE ALL ON DATABASE template1 FROM PUBLIC; COMMIT;
     SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = 'template1' AND NOT has_database_privilege(usesysid, datid, 'CONNECT')`);
 
-export const userAdmin = (run: RunSql, isTrue: (expression: string) => Promise<boolean>): UserAdmin => ({
+/** `membersPassword`: what the built-in superuser has while the spec does not name it. */
+export const userAdmin = (
+  run: RunSql,
+  isTrue: (expression: string) => Promise<boolean>,
+  membersPassword?: string,
+): UserAdmin => ({
   rightsOf: (name) => rightsOf(run, name),
   rightsThrough: (name, owner) => rightsThrough(run, name, owner),
 
-  async keepUser(name, password, version, roles = []) {
+  async keepUser(name, password, version, roles = [], _previous = null, { noLogin } = {}) {
     const role = escapeIdentifier(name);
     const isThere = await isTrue(`EXISTS (SELECT FROM pg_roles WHERE rolname = ${escapeLiteral(name)})`);
     const login =
       password === null ? '' : `PASSWORD ${escapeLiteral(await verifierFor(run, name, password))}`;
     await runAgainst(run, name, [
-      `${isThere ? 'ALTER' : 'CREATE'} ROLE ${role} LOGIN ${login}`,
-      `ALTER ROLE ${role} RESET ${revokedSetting}`,
+      `${isThere ? 'ALTER' : 'CREATE'} ROLE ${role} ${noLogin ? 'NOLOGIN' : 'LOGIN'} ${login}`,
+      // With this mark, every member ends the role's sessions.
+      `ALTER ROLE ${role} ${noLogin ? `SET ${revokedSetting} = 'yes'` : `RESET ${revokedSetting}`}`,
       ...roles.map((each) => `GRANT ${escapeIdentifier(each)} TO ${role}`),
       `ALTER ROLE ${role} SET ${managedSetting} = ${escapeLiteral(version)}`,
     ]);
@@ -123,6 +130,13 @@ export const userAdmin = (run: RunSql, isTrue: (expression: string) => Promise<b
 
   async endUser(name) {
     const role = escapeIdentifier(name);
+    // Quorate falls back on this login to repair its own role.
+    if (name === builtInSuperuser)
+      return runAgainst(run, name, [
+        `ALTER ROLE ${role} PASSWORD ${membersPassword ? escapeLiteral(verifierOf(membersPassword)) : 'NULL'}`,
+        stampWithdrawal(name),
+        `ALTER ROLE ${role} RESET ${managedSetting}`,
+      ]);
     await runAgainst(run, name, [
       `ALTER ROLE ${role} NOLOGIN`,
       `ALTER ROLE ${role} SET ${revokedSetting} = 'yes'`,

@@ -50,7 +50,7 @@ case $POD_IP in *:*) set -- "$@" --bind :: 0.0.0.0 ;; esac
 limit=$(memory_limit_mib)
 # The users from spec.users are kept, so that they can log in while Quorate is down. Each has a marker NAME:VERSION.
 managed_users() {
-  sed -n 's/^user \([a-z][a-z0-9_-]*\):[0-9a-f]\{12\} .*/\1/p' /data/redis.conf 2>/dev/null | sort -u | while read -r name; do
+  sed -n 's/^user \([A-Za-z][A-Za-z0-9_-]*\):[0-9a-f]\{12\} .*/\1/p' /data/redis.conf 2>/dev/null | sort -u | while read -r name; do
     grep -E "^user $name(:[0-9a-f]{12})? " /data/redis.conf
   done
 }
@@ -73,7 +73,7 @@ commands="# commands $({ echo "$version" /usr/local/lib/redis/modules/*.so; echo
 # commands are dropped, and the markers have Quorate apply all rules again.
 for_these_commands() {
   if grep -qsxF "$commands" /data/redis.conf; then cat; else
-    sed -E -e 's/ -(clusterscan|ts\.queryindex)//g' -e 's/^(user [a-z0-9_-]*):[0-9a-f]{12} /\1:000000000000 /'
+    sed -E -e 's/ -(clusterscan|ts\.queryindex)//g' -e 's/^(user [A-Za-z0-9_-]*):[0-9a-f]{12} /\1:000000000000 /'
   fi
 }
 # A new file, because it holds passwords and fsGroup makes old ones group-readable.

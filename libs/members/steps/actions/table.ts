@@ -1,3 +1,4 @@
+import { generatePassword } from './generated-password.ts';
 import type { ActionTable } from '../../../reconciler/step.ts';
 import { backupType } from '../../backup/backup-resource.ts';
 import { restoreType } from '../../backup/restore-resource.ts';
@@ -64,6 +65,7 @@ export const sharedSteps = (rules: Rules) =>
     deleteVolume: deleteObject,
     createPassword,
     createMetricsPassword,
+    generatePassword,
     changePassword,
     keepPassword,
     issueCertificate,

@@ -7,6 +7,7 @@ import {
   resourceTypes,
 } from '../../../kube/object.ts';
 import type { ActContext, StepOutcome } from '../../../reconciler/contract.ts';
+import { generatedSecretName, passwordSourceOf } from '../../auth/generated-password.ts';
 import { userBindingName } from '../../auth/user-bindings.ts';
 import type { UserOptions } from '../../auth/user-options.ts';
 import { givenPasswordOf, readPasswordFrom } from '../../auth/user-password.ts';
@@ -28,6 +29,7 @@ export interface UserAdmin extends RightsReader {
   /**
    * Creates the user or changes its password, and stores `version` with it. If the database can have two passwords,
    * `previous` works too, without a gap. `null` removes such a second one. A `password` of `null` leaves the passwords as they are.
+   * `options` are for those that decide how the user logs in. `keepOptions` follows.
    */
   keepUser(
     name: string,
@@ -35,6 +37,7 @@ export interface UserAdmin extends RightsReader {
     version: string,
     rules?: string[],
     previous?: string | null,
+    options?: UserOptions,
   ): Promise<void>;
   /** Creates the database or changes its owner. `isPrivate`: other users get no access by default. */
   keepDatabase(name: string, owner: string, isPrivate?: boolean, locale?: Database['locale']): Promise<void>;
@@ -67,7 +70,8 @@ function isOfCluster(secret: KubeObject, { key, resource }: ActContext): boolean
 
 export async function loginOf(user: User, context: ActContext): Promise<Login | undefined> {
   if (user.origin) return readLogin(context, user.origin, givenPasswordOf(user));
-  const password = await readPasswordFrom(context, context.key.namespace, user);
+  const { namespace, name: cluster } = context.key;
+  const password = await readPasswordFrom(context, namespace, passwordSourceOf(cluster, user));
   return password === undefined ? undefined : { password };
 }
 
@@ -176,10 +180,10 @@ async function keepLogin(
   secret: string,
   acting: { context: ActContext; nowMs: number | undefined },
 ): Promise<void> {
-  const { name, version, withRights = version, rules } = user;
+  const { name, version, withRights = version, rules, options } = user;
   const login = await loginOf(user, acting.context);
   if (!login || passwordVersion(textOf(login), secret) !== version)
-    throw new ChangedSecret(`Secret ${user.secret} has changed meanwhile`);
+    throw new ChangedSecret(`the password of user ${name} has changed meanwhile`);
   await onBehalfOf(user, acting, async () => {
     // The options of the name's last holder must not pass to a tenant, and are no reason to refuse it.
     if (user.tenantPrefix) await keeper.keepOptions?.(name, {});
@@ -188,7 +192,7 @@ async function keepLogin(
   const stored = keeper.keepGrants ? unfinished : withRights;
   const previous = user.origin && (login.previous ?? null);
   await onBehalfOf(user, { ...acting, secrets: Object.values(login) }, () =>
-    keeper.keepUser(name, user.externalPassword ? null : login.password, stored, rules, previous),
+    keeper.keepUser(name, user.externalPassword ? null : login.password, stored, rules, previous, options),
   );
 }
 
@@ -206,7 +210,7 @@ async function keepRights(
 /** The server's record of the user goes last, so an interrupted revocation is repeated. A failure does not spare the login. */
 async function revokeLogin(keeper: UserAdmin, name: string, context: ActContext): Promise<void> {
   try {
-    await emptyBinding(name, context);
+    await emptySecrets(name, context);
   } finally {
     try {
       await keeper.keepOptions?.(name, {});
@@ -216,13 +220,18 @@ async function revokeLogin(keeper: UserAdmin, name: string, context: ActContext)
   }
 }
 
-/** Secrets are never listed, so only the database knows of this one. Quorate may not delete it: it goes with its cluster. */
-async function emptyBinding(user: string, context: ActContext): Promise<void> {
+/**
+ * Empties the user's binding, and its generated password, which a later user of that name must not get. Secrets are never listed, so
+ * only the database knows of these. Quorate may not delete them: they go with their cluster.
+ */
+async function emptySecrets(user: string, context: ActContext): Promise<void> {
   const { key, kube, signal } = context;
-  const name = userBindingName(key.name, user);
-  const binding = await kube.get(resourceTypes.secret, key.namespace, name, signal);
-  // `a_b` may have been renamed to `a-b`, which has this Secret now.
-  if (!binding || !isOfCluster(binding, context) || (entriesOf(binding)['username'] ?? user) !== user) return;
-  const { uid = '' } = binding.metadata;
-  await kube.patch(resourceTypes.secret, key.namespace, name, { metadata: { uid }, data: null }, signal);
+  for (const name of [userBindingName(key.name, user), generatedSecretName(key.name, user)]) {
+    const secret = await kube.get(resourceTypes.secret, key.namespace, name, signal);
+    if (!secret || !isOfCluster(secret, context)) continue;
+    // `a_b` may have been renamed to `a-b`, which has both Secrets now.
+    if ((entriesOf(secret)['username'] ?? user) !== user) return;
+    const { uid = '' } = secret.metadata;
+    await kube.patch(resourceTypes.secret, key.namespace, name, { metadata: { uid }, data: null }, signal);
+  }
 }
