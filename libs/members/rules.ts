@@ -228,6 +228,8 @@ export interface Template {
   /** Additional users and their databases, see auth/users.ts. */
   users?: User[] | undefined;
   databases?: Database[] | undefined;
+  /** That of the default database. */
+  initSqlFrom?: Database['initSqlFrom'];
   /** Its backups, as its spec asks for them. */
   backup?: ClusterBackup | undefined;
   /** If you set this, also add it to `settings`. */

@@ -22,6 +22,7 @@ import {
   replaceAfter,
   secretKey,
   standbySource,
+  ownersInitSql,
   tenantsAllowing,
   tenantsWithDatabases,
   tls,
@@ -136,7 +137,7 @@ const fields = z.looseObject({
     connectionLimit: accountOptions.shape.connectionLimit,
   }),
   databases: z
-    .array(databasesOf('root').element.extend(databaseFields.shape))
+    .array(databasesOf('root').element.extend({ ...databaseFields.shape, ...ownersInitSql.shape }))
     .optional()
     .describe('Databases to create. Removing one from the list does not drop it.'),
   source: standbySource.optional(),

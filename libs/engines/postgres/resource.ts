@@ -17,6 +17,7 @@ import {
   pausedField as paused,
   podSpec,
   preset,
+  ownersInitSql,
   replaceAfter,
   standbySource,
   storage,
@@ -84,10 +85,11 @@ const fields = z.object({
     { connectionLimit: roleOptions.shape.connectionLimit },
   ),
   databases: z
-    .array(databasesOf('app').element.extend({ ...setupFields('this database'), locale: databaseLocale }))
+    .array(databasesOf('app').element.extend({ ...setupFields('this database'), ...ownersInitSql.shape, locale: databaseLocale }))
     .optional()
     .describe('Databases in addition to "app". Removing one from the list does not drop it.'),
   ...setupFields('the database "app"'),
+  ...ownersInitSql.shape,
   pgHba: pgHba.optional(),
   pooler: pooler.optional(),
   tls,

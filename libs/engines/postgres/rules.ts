@@ -91,7 +91,7 @@ export const postgresRules: Rules<PostgresSpec, PostgresStatus, Start> = {
 
 function template(spec: PostgresSpec): Template {
   const { version, image, members, storage, config, password, backup, pod = {}, paused } = spec;
-  const { users, databases } = spec;
+  const { users, databases, initSqlFrom } = spec;
   return {
     members,
     version,
@@ -100,6 +100,7 @@ function template(spec: PostgresSpec): Template {
     backup,
     users: users?.map(withOptions),
     databases,
+    ...(initSqlFrom && { initSqlFrom }),
     password: { ...password, members: true },
     replaceAfter: spec.replaceAfter,
     ...imageFor(image),

@@ -3,6 +3,7 @@ import type { Step } from '../../reconciler/contract.ts';
 import { digest } from '../../reconciler/digest.ts';
 import type { Cause } from '../feature.ts';
 import type { Situation, World } from '../world.ts';
+import { titleOf } from './init-sql-sources.ts';
 import type { AccessFact, Database, User } from './users.ts';
 
 /**
@@ -11,13 +12,13 @@ import type { AccessFact, Database, User } from './users.ts';
  * The outcome is stored in the server, so it follows the data through a failover or a restore. It is one string for each database:
  *
  * - After a success it is `version`, a digest of the setup. The setup runs again only when it is edited.
- * - After a failure it is `<attempt> <error>`. `attempt` also covers the server, and the owner's login if that is used. The setup is
- *   retried when one of them changes.
+ * - After a failure it is `<attempt> <error>`. `attempt` also covers the server, the sources of init SQL, and the owner's login if
+ *   that is used. The setup is retried when one of them changes.
  */
 
 export const initSql = z.array(z.string().regex(/^[^\0]+$/, 'must be SQL text')).optional();
 
-export interface Setup extends Pick<Database, 'locale' | 'ownExtensions'> {
+export interface Setup extends Pick<Database, 'locale' | 'ownExtensions' | 'initSqlFrom' | 'initSqlAsSuperuser'> {
   database: string;
   extensions: string[];
   initSql: string[];
@@ -57,26 +58,36 @@ interface Unfinished {
 }
 
 /** The existing databases whose setup is due or has failed. */
-function unfinishedAt({ template }: World, site: SetupSite | undefined): Unfinished[] {
+function unfinishedAt({ template, facts }: World, site: SetupSite | undefined): Unfinished[] {
   if (!site) return [];
   const { access, outcomes, server, own, logsInAsOwner } = site;
   const created = (template.databases ?? []).filter(({ name, owner }) => access.databases[name] === owner);
   return [...(own ? [own] : []), ...created].flatMap((each): Unfinished[] => {
     const { name: database, extensions = [], initSql: sql = [], ownExtensions, locale } = each;
-    const more = { ...(ownExtensions && { ownExtensions }), ...(locale && { locale }) };
+    const { initSqlFrom = [], initSqlAsSuperuser } = each;
+    const more = {
+      ...(ownExtensions && { ownExtensions }),
+      ...(locale && { locale }),
+      ...(initSqlFrom.length > 0 && { initSqlFrom }),
+      ...(initSqlAsSuperuser && { initSqlAsSuperuser }),
+    };
     const version = digest([extensions, sql, ...Object.values(more)]);
     const stored = Object.hasOwn(outcomes, database) ? outcomes[database] : undefined;
     const hasNoSetup = extensions.length + sql.length + Object.keys(more).length === 0;
     if (hasNoSetup || stored === version) return [];
     const owner = template.users?.find(({ name }) => name === each.owner);
-    const logsIn = each.tenantPrefix !== undefined || (logsInAsOwner && each.owner !== template.user);
+    const needsOwner = logsInAsOwner && each.owner !== template.user && !initSqlAsSuperuser;
+    const logsIn = each.tenantPrefix !== undefined || needsOwner;
     const login = Object.hasOwn(access.users, each.owner) ? access.users[each.owner] : undefined;
     // SQL that needs its owner's login never runs with another, so it waits. The owner's User may have an invalid edit, or be refused.
     if (logsIn && !(owner && login)) return [{ database }];
-    const attempt = digest([version, ...server, ...(logsIn ? [login] : [])]);
+    const sources = initSqlFrom.map((from) => facts.initSqlSources?.[titleOf(from)]);
+    const attempt = digest([version, ...server, ...(logsIn ? [login] : []), ...sources]);
     const failure = stored?.startsWith(`${attempt} `) ? stored.slice(attempt.length + 1) : undefined;
-    const lacksPassword = logsIn && owner?.externalPassword && sql.length + (ownExtensions?.length ?? 0) > 0;
-    const error = lacksPassword ? `it runs as ${each.owner}, whose password Quorate does not know` : failure;
+    const statements = sql.length + initSqlFrom.length + (ownExtensions?.length ?? 0);
+    const lacksPassword = logsIn && owner?.externalPassword && statements > 0;
+    const [unusable] = sources.flatMap((source) => (source && 'problem' in source ? source.problem : []));
+    const error = lacksPassword ? `it runs as ${each.owner}, whose password Quorate does not know` : (unusable ?? failure);
     const setup = { database, extensions, initSql: sql, ...more, ...(logsIn && { owner }), version, attempt };
     return [{ database, setup, error, isListed: !each.origin }];
   });

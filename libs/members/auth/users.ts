@@ -15,6 +15,7 @@ import type { Cause } from '../feature.ts';
 import { hasPrefix } from '../spec/tenants.ts';
 import type { World } from '../world.ts';
 import { isGenerated, passwordSourceOf } from './generated-password.ts';
+import type { InitSqlSource } from './init-sql-sources.ts';
 import { tenancyChange } from './revocation.ts';
 import { userBindingCauses, userBindingName } from './user-bindings.ts';
 import { type UserOptions, withRolesThat } from './user-options.ts';
@@ -112,6 +113,8 @@ export type Database = z.infer<ReturnType<typeof databasesOf>>[number] &
     /** Those that a tenant may not have a superuser create. Its owner tries. */
     ownExtensions?: string[];
     initSql?: string[] | undefined;
+    initSqlFrom?: InitSqlSource[] | undefined;
+    initSqlAsSuperuser?: boolean | undefined;
   };
 
 interface Asked {

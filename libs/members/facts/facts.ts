@@ -1,3 +1,4 @@
+import type { InitSqlSourcesFact } from '../auth/init-sql-sources.ts';
 import type { OwnerReference } from '../../kube/object.ts';
 import type { Answer } from '../../reconciler/contract.ts';
 import type { InheritedMetadata } from '../../reconciler/inherited-metadata.ts';
@@ -61,6 +62,8 @@ export interface Facts<MemberStatus = unknown> {
   hasUnreadUsers?: true;
   /** The users whose password a member has just refused. */
   refusedUsers?: string[];
+  /** Only if the spec has `initSqlFrom`. */
+  initSqlSources?: InitSqlSourcesFact;
   /** Absent if the bindings of all users are current. */
   userBindings?: UserBindingsFact;
   /** The Users, Databases and Topics that name the cluster. */

@@ -1,3 +1,4 @@
+import { observeInitSqlSources } from '../auth/init-sql-sources.ts';
 import type { ObserveContext } from '../../reconciler/contract.ts';
 import { type Passwords, readPassword } from '../auth/password.ts';
 import type { RefusedUsers } from '../drift/watch.ts';
@@ -115,6 +116,7 @@ export async function observeWithCredentials<MemberStatus>(
     ...tenants,
     ...(fact && { password: fact }),
     ...ofSecrets,
+    ...(template && (await observeInitSqlSources(context, template))),
     ...(template &&
       passwords &&
       (await observeUsers(rules, context, template, passwords, published, refusedOf, tenants))),

@@ -1,5 +1,5 @@
 import type { Connection as Session } from 'mysql2/promise';
-import { messageOf, type Setup, setupLimitMs, withInitSqlLimit } from '../../../sdk/internal/engine.ts';
+import { failureOf, messageOf, type Setup, setupLimitMs, withInitSqlLimit } from '../../../sdk/internal/engine.ts';
 import { isMysqlError, mysqlError } from '../errors.ts';
 import { membersUser } from '../pod/start.ts';
 import { attributesOf, setAttributes } from './accounts.ts';
@@ -48,7 +48,7 @@ function refused(error: { errno?: number; code?: string }): never {
 
 /** Records a refusal instead of throwing it. `logIn` opens a session of the owner in that database. */
 export async function setUpDatabase(ask: Ask, setup: Setup, logIn: () => Promise<Session>): Promise<void> {
-  const { database, locale, version, attempt } = setup;
+  const { database, locale, version } = setup;
   const record = (outcome: string) => setAttributes(ask, membersUser, { setups: { [database]: outcome } });
   try {
     if (locale) await ask(`ALTER DATABASE \`${database}\` ${localeClause(locale)}`);
@@ -57,6 +57,6 @@ export async function setUpDatabase(ask: Ask, setup: Setup, logIn: () => Promise
     await record(version);
   } catch (error) {
     if (!isMysqlError(error, 'MYSQL_REFUSED')) throw error;
-    await record(`${attempt} ${messageOf(error).slice(0, 500)}`);
+    await record(failureOf(setup, error));
   }
 }

@@ -6,6 +6,7 @@ import {
   done,
   endSessions,
   loginOf,
+  withSourcesRead,
   moved,
   type Passwords,
   type Setup,
@@ -181,8 +182,10 @@ export function mysqlSteps(connect: Connect, passwordsOf: (ip: string) => Passwo
     setUpDatabase: ({ setup, ...args }: Process & { setup: Setup }, context) =>
       at(args, context, async (server, { isPrimary }) => {
         if (!isPrimary) return moved('the member is no longer primary');
+        const withSql = await withSourcesRead(setup, context);
+        if (!withSql) return moved('a source of its init SQL has changed');
         const login = setup.owner ? await loginOf(setup.owner, context) : passwordsOf(args.ip);
-        await server.setUp(setup, login?.password ?? '');
+        await server.setUp(withSql, login?.password ?? '');
         return done;
       }),
 

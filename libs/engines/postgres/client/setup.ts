@@ -1,8 +1,9 @@
 import type { Client } from 'pg';
-import { messageOf, type Setup, setupLimitMs, withInitSqlLimit } from '../../../sdk/internal/engine.ts';
+import { failureOf, hasSecretSql, messageOf, type Setup, setupLimitMs, withInitSqlLimit } from '../../../sdk/internal/engine.ts';
 import { isPostgresError, postgresError } from '../errors.ts';
 import { isSameLocale, localeOf } from '../locale.ts';
 import { createExtension, createExtensionsAsSuperuser } from '../user-code/extensions.ts';
+import { builtInSuperuser } from '../users.ts';
 import type { RunSql } from './connection.ts';
 import { escapeIdentifier, escapeLiteral } from './driver.ts';
 import { marks } from './marks.ts';
@@ -37,13 +38,14 @@ const refuseDeferredCalls = `DECLARE written regclass; BEGIN
   END; END LOOP;
 END`;
 
-function initBlock({ database, initSql }: Setup): string {
+function initBlock({ database, initSql, initSqlAsSuperuser }: Setup): string {
+  const definer = initSqlAsSuperuser ? escapeLiteral(builtInSuperuser) : 'pg_get_userbyid(own.datdba)';
   const block = `DECLARE own pg_database; BEGIN
     SELECT * INTO own FROM pg_database WHERE datname = current_database();
     IF EXISTS (SELECT FROM pg_db_role_setting WHERE setdatabase = own.oid AND '${initSetting}=yes' = ANY (setconfig)) THEN RETURN; END IF;
     CREATE FUNCTION pg_temp.init_sql(text[]) RETURNS void LANGUAGE plpgsql SECURITY DEFINER
       SET search_path = "$user", public AS ${escapeLiteral(runAsOwner)};
-    EXECUTE format('ALTER FUNCTION pg_temp.init_sql OWNER TO %I', pg_get_userbyid(own.datdba));
+    EXECUTE format('ALTER FUNCTION pg_temp.init_sql OWNER TO %I', ${definer});
     ALTER DATABASE ${escapeIdentifier(database)} SET ${initSetting} = 'yes';
     PERFORM pg_temp.init_sql(ARRAY[${initSql.map(escapeLiteral).join(', ')}]::text[]);
   END`;
@@ -111,11 +113,13 @@ async function checkLocale(run: RunSql, { database, locale }: Setup): Promise<vo
 
 /** Records a refusal instead of throwing it. */
 export async function setUpDatabase(run: RunSql, setup: Setup, logIn: LogIn): Promise<void> {
-  const { database, extensions, initSql, owner, version, attempt } = setup;
+  const { database, extensions, initSql, owner, version } = setup;
   const record = (outcome: string): string =>
     `ALTER DATABASE ${escapeIdentifier(database)} SET ${outcomeSetting} = ${escapeLiteral(outcome)}`;
   const transaction = [
     `SET statement_timeout = ${setupLimitMs(setup)}`,
+    // The server would log a failed statement.
+    ...(hasSecretSql(setup) ? ['SET log_min_messages = panic'] : []),
     // An attempt whose worker has died may still be running.
     `SELECT pg_catalog.pg_advisory_xact_lock(pg_catalog.hashtext('${outcomeSetting}'))`,
     ...(owner ? [] : [record(version)]),
@@ -131,6 +135,6 @@ export async function setUpDatabase(run: RunSql, setup: Setup, logIn: LogIn): Pr
   } catch (error) {
     const message = messageOf(error);
     if (!isPostgresError(error, 'POSTGRES_REFUSED') && !message.includes('statement timeout')) throw error;
-    await run(record(`${attempt} ${message.slice(0, 500)}`));
+    await run(record(failureOf(setup, error)));
   }
 }

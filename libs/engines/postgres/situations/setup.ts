@@ -8,11 +8,12 @@ export const setups = databaseSetup<World>(
   (world) => {
     const { spec, primary } = world;
     if (!isRunningPrimary(primary) || followsSource(world)) return undefined;
+    const { extensions, initSql, initSqlFrom, initSqlAsSuperuser } = spec;
     return {
       access: primary.report.access,
       outcomes: primary.report.setups ?? {},
       server: [primary.pod.image, primary.report.version],
-      own: { name: 'app', owner: 'app', extensions: spec.extensions, initSql: spec.initSql },
+      own: { name: 'app', owner: 'app', extensions, initSql, initSqlFrom, initSqlAsSuperuser },
       stepFor: (setup, why) =>
         postgresStep('setUpDatabase', { subject: primary.name, why, args: { ...processOf(primary), setup } }),
     };

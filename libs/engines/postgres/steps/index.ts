@@ -6,6 +6,7 @@ import {
   changeAccess,
   done,
   loginOf,
+  withSourcesRead,
   messageOf,
   moved,
   type Passwords,
@@ -265,12 +266,14 @@ export function postgresSteps(connect: Connect, passwordsOf: (ip: string) => Pas
 
     setUpDatabase: ({ setup, ...args }: Process & { setup: Setup }, context) =>
       atPrimary(args, context, async () => {
+        const withSql = await withSourcesRead(setup, context);
+        if (!withSql) return moved('a source of its init SQL has changed');
         const login = setup.owner && (await loginOf(setup.owner, context));
         const server = connect(args.ip, {
           timeoutMs: setupLimitMs(setup) + timeoutMs,
           signal: context.signal,
         });
-        await server.setUp(setup, login?.password);
+        await server.setUp(withSql, login?.password);
         return done;
       }),
 
