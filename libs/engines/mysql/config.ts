@@ -19,6 +19,9 @@ export const defaults = {
 /** Controlled by the start script or the group. Never set online. */
 const ours = /^(group_replication_|ssl_|(super_)?read_only$|server_id$|gtid_|enforce_gtid_|offline_mode$)/;
 
+/** In the settings of a cluster with `spec.convertToInnodb`, whose start script has another default for `sql_mode`. */
+export const convertingLine = '# converts to InnoDB\n';
+
 const sourceLine = '# from ';
 const restartLine = '# restarts for ';
 
@@ -116,8 +119,9 @@ export function changeBetween(before: string, text: string): SettingsChange {
   const changed = [...new Set([...had.keys(), ...wanted.keys()])]
     .filter((name) => had.get(name)?.join('\n') !== wanted.get(name)?.join('\n'))
     .sort();
-  // Only the start script knows the size that follows the memory limit.
-  const isComputed = (name: string) => name === 'innodb_buffer_pool_size' && !wanted.has(name);
+  // Only the start script knows these defaults. The size follows the memory limit.
+  const computed = ['innodb_buffer_pool_size', ...(text.includes(convertingLine) ? ['sql_mode'] : [])];
+  const isComputed = (name: string) => computed.includes(name) && !wanted.has(name);
   const isVariable = (name: string) => /^[a-z0-9_]+$/.test(name) && !ours.test(name) && !isComputed(name);
   const valueFor = (name: string) =>
     wanted.get(name)?.at(-1) ?? (defaults as Record<string, string>)[name] ?? null;

@@ -3,7 +3,7 @@ import { servers } from './local-programs.ts';
 
 export const example: Example = {
   file: 'mysql.yaml',
-  required: { tls: {}, networkPolicy: {}, innodbOnly: true },
+  required: { tls: {}, networkPolicy: {}, convertToInnodb: true },
   servers,
   tries: [
     [

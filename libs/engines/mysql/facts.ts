@@ -46,6 +46,8 @@ export interface ServerFact {
   setups?: Record<string, string>;
   /** Primary: has not yet enabled the previous primary's scheduled events. */
   areEventsLate: boolean;
+  /** It does not apply `generatedPrimaryKeys` as the users have it, see client/generated-keys.ts. */
+  isSessionHookStale?: true;
   /** Primary: the group stays read-only, see client/read-only.ts. */
   isReadOnly?: true;
   /** Has recently logged a full disk. */

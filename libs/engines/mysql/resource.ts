@@ -31,7 +31,7 @@ import {
   withSharedFields,
 } from '../../sdk/internal/plan.ts';
 import { versions } from '../versions.ts';
-import { accountOptions, databaseFields, restrictedOptions } from './users.ts';
+import { accountOptions, checkAccounts, databaseFields, restrictedOptions } from './users.ts';
 
 /**
  * The Cluster resource of Oracle's archived MySQL operator (`mysql.oracle.com/v1alpha1`), so its users can migrate
@@ -116,6 +116,13 @@ const fields = z.looseObject({
     .describe(
       'Refuses to create MyISAM, ARCHIVE and BLACKHOLE tables, also temporary ones. Group Replication takes no write to them.',
     ),
+  convertToInnodb: z
+    .boolean()
+    .optional()
+    .describe(
+      'Creates an InnoDB table, with a warning, where a statement asks for MyISAM, ARCHIVE or BLACKHOLE. It takes ' +
+        'NO_ENGINE_SUBSTITUTION out of the default sql_mode. Group Replication takes no write to those other tables.',
+    ),
   sslSecret: reference(
     'Secret with the TLS certificate of all members: ca.crt, tls.crt and tls.key. Unlike tls, it admits plaintext clients too.',
   ),
@@ -158,6 +165,7 @@ export const reservedNames = /^(quorate|mysql|sys|information_schema|performance
 export const mysqlSpec = fields
   .superRefine(checkTenants)
   .superRefine(checkAccess('root', reservedNames, /^quorate$/))
+  .superRefine(checkAccounts)
   .superRefine(checkGrants(() => false))
   .superRefine((spec, context) => {
     if (spec.multiMaster && spec.backup?.continuous) {

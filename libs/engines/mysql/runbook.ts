@@ -64,7 +64,7 @@ import {
 } from './situations/source.ts';
 import { statusOf } from './status.ts';
 import type { mysqlSteps } from './steps/index.ts';
-import { bootstrapGroup, enableEvents, processOf, recordGroup } from './steps/plan.ts';
+import { bootstrapGroup, enableEvents, keepSessionHooks, processOf, recordGroup } from './steps/plan.ts';
 import { groupOf, type Responding, type World } from './topology.ts';
 import { versionToRun } from './upgrade-path.ts';
 
@@ -102,7 +102,7 @@ function forReaders({ group, primary }: World): Responding[] {
 
 const podsOf = (servers: Responding[]): PodFact[] => servers.map(({ pod }) => pod);
 
-/** Keeps the role labels, the recorded membership and scheduled events current in each of these situations. */
+/** Keeps the role labels, the recorded membership, scheduled events and session hooks current in each of these situations. */
 const withRoleLabels = (situations: Situation<World>[]): Situation<World>[] =>
   amending(ensuringObjects(situations), (world, decided) => {
     const { primary, group } = world;
@@ -127,7 +127,7 @@ const withRoleLabels = (situations: Situation<World>[]): Situation<World>[] =>
       ...(writesState ? [] : recordGroup(world)),
     ];
     // `isClosed`: the cluster follows `spec.source` or is read-only, so Quorate must not write to it.
-    const all = [...steps, ...(decided.steps ?? []), ...(isClosed(world) ? [] : enableEvents(world))];
+    const all = [...steps, ...(decided.steps ?? []), ...(isClosed(world) ? [] : enableEvents(world)), ...keepSessionHooks(world)];
     return all.length > 0 ? { ...decided, steps: all } : decided;
   });
 

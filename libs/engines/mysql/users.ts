@@ -24,11 +24,30 @@ export type Privilege = z.infer<typeof privilege>;
 
 export const accountOptions = userOptions.omit({ createDatabases: true }).extend({
   privileges: z.array(privilege).max(50).optional().describe("MySQL's own privileges."),
+  generatedPrimaryKeys: z
+    .enum(['Enabled', 'Disabled'])
+    .optional()
+    .describe(
+      'Whether a table that it creates without a primary key gets an invisible one. Defaults to the setting ' +
+        'sql_generate_invisible_primary_key of the cluster, which is on.',
+    ),
 });
 
 export type AccountOptions = z.infer<typeof accountOptions>;
 
-export const restrictedOptions = accountOptions.omit({ connectionLimit: true, actsAs: true });
+export const restrictedOptions = accountOptions.omit({ connectionLimit: true, actsAs: true, generatedPrimaryKeys: true });
+
+/** MySQL runs no init_connect for an account with one of these. */
+const adminPrivileges = ['ALL', 'ALL PRIVILEGES', 'SUPER', 'CONNECTION_ADMIN'];
+
+export function checkAccounts({ users = [] }: { users?: AccountOptions[] | undefined }, context: z.RefinementCtx): void {
+  for (const [index, { generatedPrimaryKeys, superuser, privileges = [] }] of users.entries()) {
+    const isAdmin = privileges.some(({ privilege, database }) => !database && adminPrivileges.includes(privilege));
+    if (!generatedPrimaryKeys || !(superuser || isAdmin)) continue;
+    const message = 'has no effect on an administrator, which can run SET sql_generate_invisible_primary_key itself';
+    context.addIssue({ code: 'custom', path: ['users', index, 'generatedPrimaryKeys'], message });
+  }
+}
 
 const word = z.string().regex(/^[a-z0-9_]{1,64}$/, 'may contain only lower-case letters, digits and _');
 
@@ -52,7 +71,7 @@ export function withLocale<Entry extends z.infer<typeof databaseFields>>({
 
 export const tenantRules: TenantRules = {
   hasDatabases: true,
-  userFields: ['grants', 'database', 'externalPassword', 'connectionLimit'],
+  userFields: ['grants', 'database', 'externalPassword', 'connectionLimit', 'generatedPrimaryKeys'],
   restrictedFields: [...restrictedOptions.keyof().options, 'actsAs'],
   databaseFields: databaseFields.keyof().options,
 };

@@ -3,6 +3,7 @@ import { rolesIn } from '../../../sdk/internal/plan.ts';
 import { membersUser } from '../pod/start.ts';
 import { type AccountOptions, accountOptions, type Privilege } from '../users.ts';
 import { allOf, attributesOf, endSessions, isPlainName } from './accounts.ts';
+import { keepSessionHook, refuseIfHookIsTaken } from './generated-keys.ts';
 import { endAfterWithdrawal } from './revocation.ts';
 import type { Ask } from './rights.ts';
 import { changeRecord, recordOf } from './user-records.ts';
@@ -50,6 +51,7 @@ export async function keepOptions(ask: Ask, name: string, options: AccountOption
   if (lost.length + lostRoles.length > 0) await endAfterWithdrawal(ask, name);
   if ((before.connectionLimit ?? options.connectionLimit) !== undefined)
     await ask(`ALTER USER ? WITH MAX_USER_CONNECTIONS ${Number(options.connectionLimit ?? 0)}`, [name]);
+  if (options.generatedPrimaryKeys && !before.generatedPrimaryKeys) await refuseIfHookIsTaken(ask);
   // Recorded first, so that no privilege is ever given without a record.
   await changeRecord(ask, name, {
     quorateOptions: Object.keys(options).length > 0 ? JSON.stringify(options) : null,
@@ -57,6 +59,8 @@ export async function keepOptions(ask: Ask, name: string, options: AccountOption
   for (const each of privilegesIn(options)) await ask(`GRANT ${await statementFor(ask, each)} TO ?`, [name]);
   for (const role of rolesIn(options)) await ask('GRANT ? TO ?', [role, name]);
   if (rolesIn(options).length > 0) await ask('SET DEFAULT ROLE ALL TO ?', [name]);
+  // Here too, so that the choice holds as soon as the user has its binding.
+  if (before.generatedPrimaryKeys ?? options.generatedPrimaryKeys) await keepSessionHook(ask);
 }
 
 /** A privilege that MySQL does not know, or not on a database, was recorded and then refused. So was a name that `allOf` refuses. */

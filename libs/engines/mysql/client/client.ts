@@ -15,6 +15,7 @@ import {
 } from '../../../sdk/internal/engine.ts';
 import type { SettingsChange } from '../config.ts';
 import { isMysqlError, mysqlError } from '../errors.ts';
+import { isSessionHookStale, keepSessionHook } from './generated-keys.ts';
 import { areEventsLate, enableEvents } from '../events.ts';
 import type { Peer, ServerFact } from '../facts.ts';
 import { countOf } from '../gtids.ts';
@@ -57,6 +58,8 @@ export interface MysqlServer extends Connection<ServerFact>, UserAdmin {
   setUp(setup: Setup, ownersPassword: string): Promise<void>;
   /** Enables the scheduled events that ran on the previous primary. */
   takeEvents(): Promise<void>;
+  /** See generated-keys.ts. */
+  keepSessionHook(): Promise<void>;
   /** Makes a primary writable whose group stays read-only. */
   allowWrites(): Promise<void>;
   /** Ends the sessions of clients, and returns their number. */
@@ -115,6 +118,7 @@ const statusQuery = (isDiskWaiting: boolean): string => `SELECT JSON_OBJECT(
   'tenantDatabases', ${tenantDatabases},
   'setups', ${setups},
   'areEventsLate', ${areEventsLate},
+  'isSessionHookStale', ${isSessionHookStale},
   'staysReadOnly', ${staysReadOnly},
   'fullSecondsAgo', ${fullSecondsAgo},
   'waitsForLock', ${!isDiskWaiting && waitsIn('Waiting for global read lock')},
@@ -136,6 +140,7 @@ interface MemberStatus
     | 'access'
     | 'setups'
     | 'areEventsLate'
+    | 'isSessionHookStale'
     | 'lacksRoom'
     | 'refusesWrites'
   > {
@@ -150,6 +155,7 @@ interface MemberStatus
   tenantDatabases?: Record<string, string> | null;
   setups?: Record<string, string> | null;
   areEventsLate: number | boolean;
+  isSessionHookStale: number | boolean;
   staysReadOnly: number | boolean;
   fullSecondsAgo: number | null;
   waitsForLock: number | boolean;
@@ -190,6 +196,7 @@ function factOf(answer: MemberStatus): ServerFact {
       : noAccess,
     ...(isPrimary && answer.setups && { setups: answer.setups }),
     areEventsLate: isPrimary && Boolean(late),
+    ...(state === 'online' && Boolean(answer.isSessionHookStale) && { isSessionHookStale: true }),
     ...(isPrimary && Boolean(answer.staysReadOnly) && { isReadOnly: true }),
     ...(fullAgo !== null && { lacksRoom: true }),
     ...(Boolean(answer.waitsForLock) && { isLocked: true }),
@@ -369,6 +376,8 @@ export const connectMysql: Connect = (host, { timeoutMs, signal, password }) => 
 
     takeEvents: () => enableEvents(ask),
 
+    keepSessionHook: () => keepSessionHook(ask),
+
     close: () => void session?.then((opened) => opened.destroy()).catch(() => undefined),
   };
 
@@ -376,6 +385,8 @@ export const connectMysql: Connect = (host, { timeoutMs, signal, password }) => 
   async function prepare(isMultiPrimary: boolean): Promise<void> {
     if (!(await server.leave()))
       throw mysqlError('MYSQL_NOT_MOVED', `${host}: the member has not left its group yet`);
+    // A restart has reset it, and clients come as soon as the member is in the group. A later step repeats a failure.
+    await keepSessionHook(ask).catch(() => undefined);
     // MySQL refuses to have both of these on, even for a moment.
     const checks = 'SET GLOBAL group_replication_enforce_update_everywhere_checks';
     await ask(`${checks} = OFF`);

@@ -1,3 +1,4 @@
+import { sessionHookConflict } from './generated-keys.ts';
 import { type DriftCheck, refusesPassword } from '../../../sdk/internal/engine.ts';
 import { variablesIn } from '../config.ts';
 import { isMysqlError } from '../errors.ts';
@@ -70,6 +71,7 @@ export const driftCheck = (host: string, ask: Ask): DriftCheck => ({
           readOnly:
             'super_read_only is on. A new primary applies its backlog first. Otherwise run SET GLOBAL read_only = OFF',
         }),
+      ...(await sessionHookConflict(ask)),
       ...(await userDrift(ask)),
       ...(await checkLogin(host, ask, 'root', password)),
     };

@@ -27,6 +27,7 @@ cat >my.cnf <<CONF
 [mysqld]
 $(memory_options "$(cat given.cnf)")
 ${INNODB_ONLY:+disabled_storage_engines=MyISAM,ARCHIVE,BLACKHOLE}
+${CONVERTS_TO_INNODB:+sql_mode=ONLY_FULL_GROUP_BY,STRICT_TRANS_TABLES,NO_ZERO_IN_DATE,NO_ZERO_DATE,ERROR_FOR_DIVISION_BY_ZERO}
 [mysqld]
 loose_binlog_expire_logs_seconds=259200
 loose_log_bin_trust_function_creators=ON

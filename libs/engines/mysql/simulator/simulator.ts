@@ -274,6 +274,7 @@ export function mysqlSimulator({
       endClientSessions: () => at().then(() => 0),
       allowWrites: async () => undefined,
       takeEvents: async () => undefined,
+      keepSessionHook: async () => undefined,
       close: () => undefined,
     };
   };

@@ -8,7 +8,7 @@ import {
   type Situation,
   type Template,
 } from '../../../sdk/internal/plan.ts';
-import { insteadOfFile, settingsIn, settingsText } from '../config.ts';
+import { convertingLine, insteadOfFile, settingsIn, settingsText } from '../config.ts';
 import type { MysqlFacts, MysqlStatus } from '../facts.ts';
 import type { MysqlSpec } from '../resource.ts';
 import { mysqlStep } from '../steps/builder.ts';
@@ -40,7 +40,8 @@ export function templateOf({ template, spec, facts, pods }: AnyWorld<MysqlSpec, 
   const { name, lines }: Config = spec.config;
   // The lines differ from the ConfigMap's if the spec is an earlier one that worked. The pod then carries the file to start with.
   const isRolledBack = lines && !(settings?.ok && isDeepStrictEqual(settings.value, lines));
-  const options = lines ? settingsText(name, lines) : settingsIn(pods[0]?.config ?? '');
+  const converting = spec.convertToInnodb ? convertingLine : '';
+  const options = lines ? `${settingsText(name, lines)}${converting}` : settingsIn(pods[0]?.config ?? '');
   const replacementFile = isRolledBack ? insteadOfFile(lines) : '';
   const text = `${options}${replacementFile}${template.config.text}`;
   return { ...template, config: { ...template.config, text } };

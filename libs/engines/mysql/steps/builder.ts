@@ -23,6 +23,11 @@ export const mysqlStep = declareSteps<MysqlActions, SharedStepName>()({
     disrupts: 'never',
     does: 'Switches between single-primary and multi-primary mode.',
   },
+  keepSessionHook: {
+    effect: 'none',
+    disrupts: 'never',
+    does: "Sets or clears the `init_connect` with which a member applies the users' `generatedPrimaryKeys`.",
+  },
   takeEvents: { effect: 'none', disrupts: 'never', does: 'Enables scheduled events on the new primary.' },
   allowWrites: {
     effect: 'none',

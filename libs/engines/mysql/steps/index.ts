@@ -164,6 +164,12 @@ export function mysqlSteps(connect: Connect, passwordsOf: (ip: string) => Passwo
         return done;
       }),
 
+    keepSessionHook: (args: Process, context) =>
+      at(args, context, async (server) => {
+        await server.keepSessionHook();
+        return done;
+      }),
+
     takeEvents: (args: Process, context) =>
       at(args, context, async (server, { isPrimary, areEventsLate }) => {
         if (!isPrimary) return moved('the member is no longer primary');

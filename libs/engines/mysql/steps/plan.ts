@@ -107,3 +107,11 @@ export function recordGroup(world: World): Step[] {
   const why = `recording primary ${primary.name} and the up-to-date members ${namesOf([primary, ...followers])}`;
   return [recordState(world, { ...notes, leader }, why)];
 }
+
+export const keepSessionHooks = ({ group }: World): Step[] =>
+  group
+    .filter(({ report }) => report.isSessionHookStale)
+    .map((member) => {
+      const why = `${member.name}: applying the users' generatedPrimaryKeys to new sessions`;
+      return mysqlStep('keepSessionHook', { subject: member.name, why, args: processOf(member), independent: true });
+    });
