@@ -2,7 +2,7 @@ import { type BindingDialect, clientTimeouts, withParameters } from '../../sdk/i
 
 const { connectMs, answerMs, idleMs } = clientTimeouts;
 
-/** All users are in the database "app". Spring Cloud Bindings needs no more than the URI. */
+/** Users log in at the database "app", unless they have an `authSource`. Spring Cloud Bindings needs no more than the URI. */
 export const binding: BindingDialect = {
   loginOption: 'authSource',
   // A driver that misses a heartbeat for the sum of the first two interrupts its operations on that member.

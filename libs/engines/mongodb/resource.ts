@@ -27,7 +27,7 @@ import {
 import { versions } from '../versions.ts';
 import { checkOplogSize, checkSettings } from './config.ts';
 import { whyNoPhysicalBackup, whyNoSnapshot } from './facts.ts';
-import { roleOptions } from './users.ts';
+import { checkAuthSources, roleOptions } from './users.ts';
 
 /** The MongoDB resource: a replica set. */
 
@@ -102,6 +102,7 @@ export const mongodbSpec = fields
   .superRefine(checkTenants)
   .superRefine(checkOplogSize)
   .superRefine(checkAccess('app', reserved, /^app$/))
+  .superRefine(checkAuthSources)
   .superRefine(checkAdvertising())
   .superRefine(checkGrants((name) => name === 'app'))
   .superRefine((spec, context) => {

@@ -37,7 +37,7 @@ export interface BindingDialect {
   type?: string;
   /** Additional keys, from the standard ones. */
   keys?(entries: Record<string, string>): Record<string, string>;
-  /** The URI option that names the database of the accounts, for a user who works in another one. */
+  /** The URI option that names the database of the accounts, for a user who works in another one. A user's option of this name sets it. */
   loginOption?: string;
   /** The plaintext port refuses a client that logs in, so a login is published only with TLS. */
   loginNeedsTls?: true;

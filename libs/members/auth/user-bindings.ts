@@ -60,17 +60,20 @@ export function addressOfUser(
       ? undefined
       : (user.database ?? ownedDatabaseOf(template, user, preferred) ?? user.grants?.[0]?.database);
   const { type = address.type, loginOption } = rules.binding ?? {};
-  // The accounts are in the default database. A URI for another one says so with this option.
-  const withLoginDatabase = loginOption && {
-    options: [address.options ?? [], `${loginOption}=${address.database}`].flat().join('&'),
-  };
+  const chosen = loginOption && user.options?.[loginOption];
+  // Drivers log in at the database of the URI, unless this option names another.
+  const withLoginDatabase = loginOption &&
+    (chosen || database !== undefined) && {
+      options: [address.options ?? [], `${loginOption}=${chosen || address.database}`].flat().join('&'),
+    };
   return {
     ...address,
     type,
     user: user.name,
     ...(user.clientCertificate && { clientName: clientNameOf(user.name) }),
     ...(user.externalPassword && { lacksPassword: true }),
-    ...(database !== undefined && { database, ...withLoginDatabase }),
+    ...(database !== undefined && { database }),
+    ...(withLoginDatabase || {}),
   };
 }
 

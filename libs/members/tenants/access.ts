@@ -17,6 +17,8 @@ export interface TenantRules {
   hasDatabases?: true;
   /** The fields of its `spec.users` that a User may set. Each entry of a list names data, or is a pattern of names. */
   userFields: string[];
+  /** Those of `userFields` whose single value names data, as an entry of a list does. */
+  namingFields?: string[];
   /** More such fields. A tenant gets a value of these only if its `allow` has it too. */
   restrictedFields?: string[];
   /** The fields of its `spec.databases` that a Database may set. */
@@ -140,13 +142,14 @@ export function admitAccess(
     const report = reportFor(claim, { reason, message });
     if (report) found.reports.push(report);
   }
-  const { restrictedFields: restricted = [], sharing } = rules.tenants ?? {};
+  const { restrictedFields: restricted = [], namingFields: naming = [], sharing } = rules.tenants ?? {};
   const sharers = sharing
     ? admit({ ...cluster, listed: [] }, sharing.kind, objects.sharing ?? []).holders
     : [];
   const bound = users.holders.filter(isBound).map(({ claim }) => claim);
   const boundsIn = (namespace: string): Bounds => ({
     restricted,
+    naming,
     peers: bound.filter(({ origin }) => origin.namespace === namespace).map(({ name }) => name),
     shared: sharing ? { [sharing.field]: sharedBy(sharers, namespace) } : {},
   });

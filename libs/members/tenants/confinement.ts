@@ -9,6 +9,8 @@ type Fields = Record<string, unknown>;
 export interface Bounds {
   /** The fields that a tenant gets only by its `allow`. In the others, each entry of a list names data. */
   restricted: string[];
+  /** The fields whose single value names data. */
+  naming?: string[];
   /** The namespace's Users that are Ready. It has their logins, so they add nothing as roles. */
   peers: string[];
   /** By field: the names that other namespaces share with this one. */
@@ -45,7 +47,7 @@ export function confined(
   host: Host,
   { tenant }: Holder,
   asked: Fields,
-  { restricted, peers, shared }: Bounds,
+  { restricted, naming = [], peers, shared }: Bounds,
 ): { fields: Fields; denied: string[]; allowed: string[] } {
   const denied: string[] = [];
   const allowed: string[] = [];
@@ -70,7 +72,8 @@ export function confined(
   }
   const kept = Object.entries(asked).flatMap(([field, value]) => {
     if (Array.isArray(value)) return [[field, value.filter((entry) => isAllowed(field, entry))]];
-    return value && restricted.includes(field) && !isAllowed(field, value) ? [] : [[field, value]];
+    const isChecked = restricted.includes(field) || naming.includes(field);
+    return value && isChecked && !isAllowed(field, value) ? [] : [[field, value]];
   });
   return { fields: atMost(Object.fromEntries(kept), tenant?.limits) as Fields, denied, allowed };
 }

@@ -28,6 +28,8 @@ export interface KnownUser {
     options?: Role[];
     /** By database: the one that it is a restored copy of. The user has its roles there by its roles on that one. */
     originals?: Record<string, string>;
+    /** The database of its twin. See auth-source.ts. */
+    authSource?: string;
     /** When it last lost a role. See revocation.ts. */
     withdrawnAt?: Date;
     tenantDatabases?: Record<string, string>;

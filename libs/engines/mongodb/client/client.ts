@@ -241,8 +241,8 @@ export const connectMongodb: Connect = (ip, { timeoutMs, signal, password = '', 
       });
     },
     settings: settingsCheck(ask),
-    drift: driftCheck(ip, ask, (username, given) => {
-      const other = clientAs(app, { username, password: given });
+    drift: driftCheck(ip, ask, (username, given, authSource = app) => {
+      const other = clientAs(authSource, { username, password: given });
       return other
         .connect()
         .then(

@@ -2,6 +2,7 @@ import { type DriftCheck, refusesPassword } from '../../../sdk/internal/engine.t
 import { oplogPath, oplogSizeIn, settingsIn } from '../config.ts';
 import { isMongoError } from '../errors.ts';
 import { app } from './accounts.ts';
+import { differsFromRecord } from './auth-source.ts';
 import { type Ask, isFsyncLocked } from './backup-lock.ts';
 import { kill } from './operations.ts';
 import { oplogDifference, resizeOplog } from './oplog-size.ts';
@@ -35,7 +36,7 @@ function changeable(config: string): { path: string; name: string; value: unknow
 export const driftCheck = (
   ip: string,
   ask: Ask,
-  logsIn: (name: string, password: string) => Promise<boolean>,
+  logsIn: (name: string, password: string, authSource?: string) => Promise<boolean>,
 ): DriftCheck => ({
   respells: true,
   async find({ config, password }) {
@@ -68,8 +69,16 @@ export const driftCheck = (
   async checkUser(name, password) {
     const { ismaster: isPrimary } = await ask({ isMaster: 1 });
     const { users = [] } = isPrimary ? await ask({ usersInfo: name, showCredentials: true }, app) : {};
-    return refusesPassword(`${ip} ${name}`, [users[0]?.credentials, password], (given) =>
-      logsIn(name, given),
+    const [record] = users;
+    const { authSource = app } = record?.customData ?? {};
+    const [account] =
+      authSource === app
+        ? users
+        : (await ask({ usersInfo: name, showCredentials: true }, authSource))['users'];
+    // Quorate then applies the user again, with its rights.
+    if (authSource !== app && differsFromRecord(account, record)) return { password: true };
+    return refusesPassword(`${ip} ${name}`, [account?.credentials, password], (given) =>
+      logsIn(name, given, authSource),
     );
   },
   async correct({ settings = [], password: isRefused }, { config, password }) {

@@ -22,7 +22,8 @@ export interface RevokedOperation {
 /** The running operations of users that are gone, have lost a role since, or are among `ended`. */
 export function revokedOperations(ask: AskIn, ended: string[] = []): Promise<RevokedOperation[]> {
   const began = { $subtract: ['$$NOW', { $toLong: { $divide: ['$microsecs_running', 1000] } }] };
-  const isOlderThanLoss = { $gt: ['$account.customData.withdrawnAt', { $subtract: [began, marginMs] }] };
+  const isOlderThanLoss = { $gt: ['$record.customData.withdrawnAt', { $subtract: [began, marginMs] }] };
+  const isOfRecord = { $in: ['$effectiveUsers.db', [app, '$record.customData.authSource']] };
   return aggregate(ask, 1, [
     { $currentOp: { allUsers: true } },
     { $match: { opid: { $exists: true }, killPending: { $ne: true } } },
@@ -32,12 +33,16 @@ export function revokedOperations(ask: AskIn, ended: string[] = []): Promise<Rev
     { $set: { id: { $concat: ['$effectiveUsers.db', '.', '$effectiveUsers.user'] } } },
     { $lookup: { from: 'system.users', localField: 'id', foreignField: '_id', as: 'account' } },
     { $unwind: { path: '$account', preserveNullAndEmptyArrays: true } },
+    // The same account, unless that is a twin. See auth-source.ts.
+    { $set: { recordId: { $concat: [`${app}.`, '$effectiveUsers.user'] } } },
+    { $lookup: { from: 'system.users', localField: 'recordId', foreignField: '_id', as: 'record' } },
+    { $unwind: { path: '$record', preserveNullAndEmptyArrays: true } },
     {
       $match: {
         $or: [
           { account: { $exists: false } },
           { id: { $in: ended.map((name) => `${app}.${name}`) } },
-          { 'account.db': app, $expr: isOlderThanLoss },
+          { $expr: { $and: [isOfRecord, isOlderThanLoss] } },
           { 'account.roles': { $size: 0 }, 'account.customData.quorateRevoked': { $exists: true } },
         ],
       },
@@ -48,8 +53,8 @@ export function revokedOperations(ask: AskIn, ended: string[] = []): Promise<Rev
 }
 
 /** Aborts the open transactions of one of Quorate's users, and closes its cursors. The user need not exist. */
-export async function killSessionsOf(ask: AskIn, name: string): Promise<void> {
-  const uid = new (driver().BSON.Binary)(createHash('sha256').update(`${name}@${app}`).digest());
+export async function killSessionsOf(ask: AskIn, name: string, database = app): Promise<void> {
+  const uid = new (driver().BSON.Binary)(createHash('sha256').update(`${name}@${database}`).digest());
   await ask({ killAllSessionsByPattern: [{ uid }] }, 'admin');
 }
 

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import type { Document } from 'mongodb';
 import type { AccessFact, Right, UserAdmin } from '../../../sdk/internal/plan.ts';
-import { rolesFor } from '../users.ts';
+import { authSourceIn, rolesFor } from '../users.ts';
 import {
   type AskIn,
   app,
@@ -14,6 +14,7 @@ import {
   userSummaries,
   without,
 } from './accounts.ts';
+import { dropTwin, keepTwin, killSessionsOfBoth, mirrorRoles } from './auth-source.ts';
 import { confine, confinedRoles, isShared, needsIsolation } from './confinement.ts';
 import { killSessionsOf, revokeAllIn } from './revocation.ts';
 
@@ -83,9 +84,11 @@ export function accessKeeper(askIn: AskIn): UserAdmin {
       .map(({ db }) => ({ role: 'read', db }));
     const lost = without(replaced, wanted, included);
     const hasLost = lost.length > 0;
+    const after = [...without(roles, replaced, wanted, rolesOnCopies(user, lost)), ...wanted];
+    await mirrorRoles(askIn, user && { ...user, roles: after });
     await ask({
       updateUser: name,
-      roles: [...without(roles, replaced, wanted, rolesOnCopies(user, lost)), ...wanted],
+      roles: after,
       customData: {
         ...rest,
         ...more,
@@ -93,13 +96,25 @@ export function accessKeeper(askIn: AskIn): UserAdmin {
         ...(hasLost && { withdrawnAt: await serverTime() }),
       },
     });
-    if (hasLost) await killSessionsOf(askIn, name);
+    if (hasLost && user) await killSessionsOfBoth(askIn, user);
+  }
+
+  async function grantRoles(name: string, roles: Role[]): Promise<void> {
+    const user = await userNamed(name);
+    await mirrorRoles(askIn, user && { ...user, roles: [...without(user.roles, roles), ...roles] });
+    await ask({ grantRolesToUser: name, roles });
+  }
+
+  async function revokeRoles(name: string, roles: Role[]): Promise<void> {
+    const user = await userNamed(name);
+    await mirrorRoles(askIn, user && { ...user, roles: without(user.roles, roles) });
+    await ask({ revokeRolesFromUser: name, roles });
   }
 
   async function endOperationsOf(name: string): Promise<void> {
-    const { customData } = (await userNamed(name)) ?? {};
-    await ask({ updateUser: name, customData: { ...customData, withdrawnAt: await serverTime() } });
-    await killSessionsOf(askIn, name);
+    const user = await userNamed(name);
+    await ask({ updateUser: name, customData: { ...user?.customData, withdrawnAt: await serverTime() } });
+    if (user) await killSessionsOfBoth(askIn, user);
   }
 
   return {
@@ -147,15 +162,18 @@ export function accessKeeper(askIn: AskIn): UserAdmin {
       if (changed === 0) await record(names, undefined);
     },
 
-    async keepUser(name, password, version, adminRoles = []) {
+    async keepUser(name, password, version, adminRoles = [], _previous = null, options = {}) {
       const mustConfine = needsIsolation(name) || isShared(await users());
       // First, so that the application never has power over the new user.
       if (mustConfine) await confine(askIn);
       const present = await userNamed(name);
       const pwd = password ?? (present ? undefined : randomUUID());
+      const { authSource: former, ...kept } = present?.customData ?? {};
+      const authSource = authSourceIn(options);
+      if (former !== authSource) await dropTwin(askIn, present);
       const user = {
         ...(pwd !== undefined && { pwd }),
-        customData: { ...present?.customData, password: version },
+        customData: { ...kept, password: version, ...(authSource !== undefined && { authSource }) },
       };
       const appRoles = mustConfine ? confinedRoles : [{ role: ownerRole, db: app }];
       const owned = name === app ? appRoles : [];
@@ -163,6 +181,12 @@ export function accessKeeper(askIn: AskIn): UserAdmin {
       if (present && !isManaged(present) && name === app) await ask({ grantRolesToUser: name, roles: owned });
       if (present) await ask({ updateUser: name, ...user });
       else await ask({ createUser: name, ...user, roles: owned });
+      // After the record, which is how the twin is found again. The record's version says that it is unfinished.
+      await keepTwin(
+        askIn,
+        { user: name, roles: present?.roles ?? owned, customData: user.customData },
+        password,
+      );
       const roles = adminRoles.map((role): Role => ({ role, db: 'admin' }));
       if (roles.length > 0) await ask({ grantRolesToUser: name, roles });
     },
@@ -172,15 +196,17 @@ export function accessKeeper(askIn: AskIn): UserAdmin {
         databases: { name: string }[];
       };
       // MongoDB would grant the role, and then refuse every write.
-      const other = databases.find((each) => each.name !== name && each.name.toLowerCase() === name.toLowerCase());
+      const other = databases.find(
+        (each) => each.name !== name && each.name.toLowerCase() === name.toLowerCase(),
+      );
       if (other && isPrivate)
         throw new Error(`${name} collides with the database ${other.name}, which differs only in case`);
       const roles = [{ role: ownerRole, db: name }];
-      await ask({ grantRolesToUser: owner, roles });
+      await grantRoles(owner, roles);
       for (const each of await users()) {
         if (!isManaged(each) || each.user === owner || !owns(each).includes(name)) continue;
         const onCopies = rolesOnCopies(await userNamed(each.user), roles);
-        await ask({ revokeRolesFromUser: each.user, roles: [...roles, ...onCopies] });
+        await revokeRoles(each.user, [...roles, ...onCopies]);
         // A tenant can grant this role to another team's user, whose operations must not end for that.
         if (!isPrivate) await endOperationsOf(each.user);
       }
@@ -189,8 +215,7 @@ export function accessKeeper(askIn: AskIn): UserAdmin {
     async dropDatabase(name) {
       // The owner's next write would create it again.
       for (const each of await users())
-        if (owns(each).includes(name))
-          await ask({ revokeRolesFromUser: each.user, roles: [{ role: ownerRole, db: name }] });
+        if (owns(each).includes(name)) await revokeRoles(each.user, [{ role: ownerRole, db: name }]);
       await ask({ dropAllUsersFromDatabase: 1 }, name);
       await ask({ dropDatabase: 1 }, name);
       await record([name], undefined);
@@ -211,6 +236,7 @@ export function accessKeeper(askIn: AskIn): UserAdmin {
     },
 
     async endUser(name) {
+      await dropTwin(askIn, await userNamed(name));
       await ask({ dropUser: name });
       await killSessionsOf(askIn, name);
     },

@@ -8,7 +8,15 @@ import {
   refusal,
   stagingName,
 } from '../../../sdk/internal/engine.ts';
-import { app, forgetCachedUsers, type KnownUser, ownerRole, type Role } from '../client/accounts.ts';
+import {
+  type AskIn,
+  app,
+  forgetCachedUsers,
+  type KnownUser,
+  ownerRole,
+  type Role,
+} from '../client/accounts.ts';
+import { mirrorRoles } from '../client/auth-source.ts';
 import { askAt, findAll, hasCode } from '../source/connect.ts';
 import { majority } from '../source/marker.ts';
 import { type Fields, fieldsOf } from '../source/raw.ts';
@@ -230,5 +238,7 @@ async function grantCopy(client: MongoClient, original: string, copy: string): P
     // Unless it has lost a role since.
     await ask({ update: 'system.users', updates: [{ q: { _id, roles }, u }], writeConcern: majority });
   }
-  await forgetCachedUsers((command, database) => ask(command, database));
+  const askIn: AskIn = (command, database) => ask(command, database);
+  await forgetCachedUsers(askIn);
+  for (const { user } of users) await mirrorRoles(askIn, (await askIn({ usersInfo: user }, app))['users'][0]);
 }
