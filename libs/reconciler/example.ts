@@ -6,6 +6,8 @@ export interface Example {
   file: string;
   /** Values for those fields of the spec that have no default, for `quorate new`. */
   required?: Record<string, unknown>;
+  /** More values for `quorate new`, which it leaves to a preset if there is one: the resources and the volume. */
+  sizes?: Record<string, unknown>;
   servers: Servers;
   /** Things to try: a sentence, then the commands for a second terminal. */
   tries: [what: string, ...lines: string[]][];

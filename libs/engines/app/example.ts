@@ -4,7 +4,11 @@ import type { Example } from '../../sdk/internal/plan.ts';
 /** The web servers of the StatefulSet in Kubernetes' documentation. */
 export const example: Example = {
   file: 'app.yaml',
-  required: { image: 'nginx:1.22.1' },
+  required: { image: 'nginx:1.22.1', networkPolicy: {} },
+  sizes: {
+    storage: { size: '10Gi', path: '/data' },
+    pod: { resources: { requests: { cpu: '100m', memory: '256Mi' }, limits: { memory: '256Mi' } } },
+  },
   servers: {
     image: 'nginx',
     packages: ['nginx-light', 'curl'],

@@ -5,6 +5,7 @@ export const example: Example = {
   file: 'cassandra.yaml',
   servers,
   required: { tls: {}, networkPolicy: {} },
+  sizes: { pod: { resources: { requests: { cpu: '500m', memory: '4Gi' }, limits: { memory: '4Gi' } } } },
   tries: [
     [
       'Inspect the cluster; describe shows what Quorate did and why:',

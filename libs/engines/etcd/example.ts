@@ -4,6 +4,13 @@ import { servers } from './local-programs.ts';
 export const example: Example = {
   file: 'etcd-quickstart.yaml',
   required: { size: 3, password: {}, tls: {}, networkPolicy: {} },
+  // The database may grow to 2 GiB, and etcd maps all of it.
+  sizes: {
+    pod: {
+      resources: { requests: { cpu: '250m', memory: '4Gi' }, limits: { memory: '4Gi' } },
+      persistentVolumeClaimSpec: { resources: { requests: { storage: '10Gi' } } },
+    },
+  },
   servers,
   tries: [
     [

@@ -16,6 +16,7 @@ export const example: Example = {
   file: 'kafka.yaml',
   servers,
   required: { users: [], tls: {}, networkPolicy: {} },
+  sizes: { pod: { resources: { requests: { cpu: '500m', memory: '2Gi' }, limits: { memory: '2Gi' } } } },
   tries: [
     [
       'Inspect the cluster; describe shows what Quorate did and why:',

@@ -5,6 +5,7 @@ export const example: Example = {
   file: 'postgres.yaml',
   servers,
   required: { tls: {}, networkPolicy: {} },
+  sizes: { pod: { resources: { requests: { cpu: '500m', memory: '2Gi' }, limits: { memory: '2Gi' } } } },
   tries: [
     [
       'Inspect the cluster; describe shows what was done and why:',

@@ -5,6 +5,7 @@ export const example: Example = {
   file: 'redis.yaml',
   servers,
   required: { password: {}, tls: {}, networkPolicy: {} },
+  sizes: { pod: { resources: { requests: { cpu: '250m', memory: '1Gi' }, limits: { memory: '1Gi' } } } },
   tries: [
     [
       'Inspect the cluster; describe shows what Quorate did and why:',

@@ -16,4 +16,13 @@ for (const name of engineNames) {
     assert.deepEqual(small, { ...engine.example?.required, preset: 'small' });
     assert.partialDeepStrictEqual(engine.resource.spec.parse(small), small);
   });
+
+  test(`a new ${name} keeps its data, survives the loss of a member, and has resources and a NetworkPolicy`, () => {
+    const { spec } = parse(templateOf(engineOf(name) ?? assert.fail(), 'shop'));
+    const { requests, limits } = spec.pod?.resources ?? spec.resources.server;
+    assert.ok(requests.cpu && requests.memory === limits.memory && limits.memory);
+    assert.ok(spec.storage?.size ?? spec.volumeClaimTemplate ?? spec.pod.persistentVolumeClaimSpec);
+    assert.ok((spec.members ?? spec.size ?? spec.shards * (spec.replicas + 1)) >= 3 && spec.networkPolicy);
+    assert.ok(spec.tls ?? name === 'app');
+  });
 }

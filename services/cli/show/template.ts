@@ -11,15 +11,19 @@ const columns = 100;
 export function templateOf({ resource, example }: Engine, name: string, preset?: string): string {
   const { group, version, kind, plural, description, spec } = resource;
   const { properties = {}, required = [] } = structuralSchemaOf(spec);
-  const given: Record<string, unknown> = { ...example?.required, ...(preset !== undefined && { preset }) };
+  const given: Record<string, unknown> = {
+    ...example?.required,
+    ...(preset === undefined ? example?.sizes : { preset }),
+  };
   const fields = Object.entries(properties).flatMap(([field, schema]) => {
     const value = given[field] ?? schema.default;
     const isSet = field in given || required.includes(field) || (preset === undefined && saysMuch(value));
-    const line = `${field}: ${value === undefined ? outlineOf(schema) : inOneLine(value)}`;
-    return ['', ...comment(schema.description ?? ''), isSet ? line : `# ${line}`];
+    const lines = value === undefined ? [`${field}: ${outlineOf(schema)}`] : linesOf(field, value);
+    return ['', ...comment(schema.description ?? ''), ...lines.map((line) => (isSet ? line : `# ${line}`))];
   });
   return [
     ...comment(`${description} See "kubectl explain ${plural}.spec" for each field.`),
+    ...backupHint(properties, preset),
     ...[
       `apiVersion: ${group}/${version}`,
       `kind: ${kind}`,
@@ -32,10 +36,24 @@ export function templateOf({ resource, example }: Engine, name: string, preset?:
   ].join('\n');
 }
 
+/** Only the user knows a bucket, so the starter cannot have backups. */
+const backupHint = (properties: object, preset: string | undefined): string[] =>
+  'backup' in properties && preset === undefined
+    ? comment('Before you rely on it, set spec.backup, and size its memory and volumes for your load.')
+    : [];
+
 const saysMuch = (value: unknown): boolean => Boolean(value) && !['{}', '[]'].includes(inOneLine(value));
 
 const inOneLine = (value: unknown): string =>
   stringify(value, { collectionStyle: 'flow', lineWidth: 0 }).trim();
+
+/** In one line if that fits, and otherwise with a line for each of its fields. */
+function linesOf(field: string, value: unknown): string[] {
+  const line = `${field}: ${inOneLine(value)}`;
+  if (line.length <= columns || typeof value !== 'object' || Array.isArray(value)) return [line];
+  const inner = Object.entries(value ?? {}).flatMap(([name, each]) => linesOf(name, each));
+  return [`${field}:`, ...inner.map((each) => `  ${each}`)];
+}
 
 /** A placeholder for the user to fill in. */
 function outlineOf({ type, required = [] }: Schema): string {
