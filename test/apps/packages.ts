@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { digest } from '../../libs/reconciler/digest.ts';
 import { cacheFolder } from '../../libs/service/cache.ts';
+import { installDebianPackages } from '../support/install.ts';
 
 /** Installs pinned packages from the registries, once for each list. */
 
@@ -19,6 +20,8 @@ export interface Packages {
   archive?: string;
   /** `NAME=VERSION` of conda-forge, into `conda`. */
   conda?: string[];
+  /** Debian's packages, onto this machine. */
+  debian?: string[];
   /** A command that runs last, in the folder. */
   build?: string[];
 }
@@ -37,7 +40,7 @@ const pomOf = (artifacts: string[], bom: string | undefined): string => `<projec
 
 /** Returns the folder. */
 export async function install(packages: Packages): Promise<string> {
-  const { pip, npm, conda, maven, bom, archive, build } = packages;
+  const { debian, pip, npm, conda, maven, bom, archive, build } = packages;
   const folder = join(cacheFolder('apps'), digest(packages));
   const done = join(folder, 'installed');
   if (existsSync(done)) return folder;
@@ -47,6 +50,7 @@ export async function install(packages: Packages): Promise<string> {
     promisify(execFile)(program, args, { cwd: folder }).catch((error: { stdout: string; stderr: string }) => {
       throw new Error(`${program} ${args.join(' ')}: ${`${error.stdout}${error.stderr}`.slice(-2000)}`);
     });
+  if (debian) await installDebianPackages(debian);
   if (pip) {
     await run('python3', '-m', 'venv', 'python');
     await run('python/bin/pip', 'install', '--disable-pip-version-check', '--no-compile', ...pip);

@@ -13,14 +13,17 @@ export async function installForTests(servers: Servers[]): Promise<Record<string
   return programVariables(await ensurePrograms(needed, console.log, { servers }));
 }
 
+export async function installDebianPackages(names: string[]): Promise<void> {
+  const privilege = hasApt() ? await findPrivilege(async () => true) : undefined;
+  if (!privilege) throw new Error(`install ${names.join(', ')} with your package manager`);
+  console.log(`Installing for tests: ${names.join(', ')}`);
+  const { exitCode, output } = await installPackages(names, privilege);
+  if (exitCode !== 0) throw new Error(`apt-get could not install ${names.join(', ')}:\n${output}`);
+}
+
 /** Installs the package if its program is missing. */
 export async function installFromDebian(program: string, debianPackage: string): Promise<void> {
-  if (!spawnSync(program, ['--version']).error) return;
-  const privilege = hasApt() ? await findPrivilege(async () => true) : undefined;
-  if (!privilege) throw new Error(`${program} is missing: install it with your package manager`);
-  console.log(`Installing for tests: ${debianPackage}`);
-  const { exitCode, output } = await installPackages([debianPackage], privilege);
-  if (exitCode !== 0) throw new Error(`apt-get could not install ${debianPackage}:\n${output}`);
+  if (spawnSync(program, ['--version']).error) await installDebianPackages([debianPackage]);
 }
 
 const ruffVersion = '0.17.8';

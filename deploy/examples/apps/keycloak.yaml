@@ -7,15 +7,6 @@ apiVersion: v1
 kind: Namespace
 metadata: { name: keycloak }
 ---
-# Keycloak adds its primary keys after it has created the tables.
-apiVersion: v1
-kind: ConfigMap
-metadata: { name: settings, namespace: keycloak-data }
-data:
-  my.cnf: |
-    [mysqld]
-    sql_generate_invisible_primary_key=OFF
----
 apiVersion: mysql.oracle.com/v1alpha1
 kind: Cluster
 metadata: { name: db, namespace: keycloak-data }
@@ -23,13 +14,13 @@ spec:
   members: 3
   tls: {}
   innodbOnly: true
-  config: { name: settings }
   tenants: [{ namespace: keycloak, maxUsers: 1, maxDatabases: 1 }]
 ---
 apiVersion: quorate.io/v1alpha1
 kind: User
 metadata: { name: keycloak-server, namespace: keycloak }
 spec:
+  generatedPrimaryKeys: Disabled             # Keycloak adds its primary keys after it has created the tables.
   cluster: { kind: Cluster, namespace: keycloak-data, name: db }
 ---
 apiVersion: quorate.io/v1alpha1

@@ -25,6 +25,7 @@ async function main() {
     print(
       await rowsBy({ ...connection, connectionString: uri.replace(entry('host'), entry('pooler-host')) }),
     );
+  if (isMysql) print(await rowsBy(entry('mysql2-uri')));
   // tls.allowPlaintext
   print(await rowsBy({ ...connection, ssl: undefined }));
   print(

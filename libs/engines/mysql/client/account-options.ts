@@ -58,9 +58,19 @@ export async function keepOptions(ask: Ask, name: string, options: AccountOption
   });
   for (const each of privilegesIn(options)) await ask(`GRANT ${await statementFor(ask, each)} TO ?`, [name]);
   for (const role of rolesIn(options)) await ask('GRANT ? TO ?', [role, name]);
-  if (rolesIn(options).length > 0) await ask('SET DEFAULT ROLE ALL TO ?', [name]);
+  if (rolesIn(options).length > 0) await activateRoles(ask, name);
   // Here too, so that the choice holds as soon as the user has its binding.
   if (before.generatedPrimaryKeys ?? options.generatedPrimaryKeys) await keepSessionHook(ask);
+}
+
+/** Names each role, because ALL would include the mandatory roles, which may differ between the members. */
+async function activateRoles(ask: Ask, name: string): Promise<void> {
+  const roles = await ask<{ user: string; host: string }>(
+    "SELECT from_user AS user, from_host AS host FROM mysql.role_edges WHERE to_user = ? AND to_host = '%'",
+    [name],
+  );
+  const values = [...roles.flatMap(({ user, host }) => [user, host]), name];
+  await ask(`SET DEFAULT ROLE ${roles.map(() => '?@?').join(', ')} TO ?`, values);
 }
 
 /** A privilege that MySQL does not know, or not on a database, was recorded and then refused. So was a name that `allOf` refuses. */
