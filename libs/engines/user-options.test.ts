@@ -207,7 +207,6 @@ test('bad users are refused with their cause', () => {
   assert.match(problemOf(postgresSpec, { name: 'a_b' }, { name: 'a-b' }), /share its binding Secret/);
   assert.match(problemOf(postgresSpec, { name: 'quorate-admin' }), /reserved/);
   assert.match(problemOf(postgresSpec, { memberOf: ['quorate-admin'] }), /not one of Quorate's/);
-  assert.match(problemOf(postgresSpec, { secret: undefined }), /is required/);
   assert.match(problemOf(postgresSpec, { externalPassword: true }), /conflicts/);
   assert.match(problemOf(postgresSpec, { settings: { 'Quorate.kept': 'x' } }), /sets this itself/);
   for (const privilege of ['ALL ON *.* TO x; --', 'PROXY ON ROOT'])

@@ -4,6 +4,7 @@ import { test } from 'node:test';
 import { promisify } from 'node:util';
 import { MongoClient } from 'mongodb';
 import { createConnection } from 'mysql2/promise';
+import { Client } from 'pg';
 import { connectMongodb } from '../../libs/engines/mongodb/client/client.ts';
 import { unopenedTablesOf } from '../../libs/engines/mysql/backup/tables.ts';
 import { connectMysql } from '../../libs/engines/mysql/client/client.ts';
@@ -63,6 +64,62 @@ test('PostgreSQL', async (t) => {
     await assert.rejects(async () => admin.keepOptions?.('shop-blue', forbidden, true), /permission denied/);
     assert.deepEqual(await as('shop-blue', state), { text: 'f f f f -1 f {public} 4MB' });
     await admin.keepOptions?.('nobody', {});
+  });
+
+  await t.test('a role gets the other attributes, and loses them', async () => {
+    const state = `SELECT concat_ws(' ', rolcreaterole, rolbypassrls, rolvaliduntil < 'infinity',
+      pg_has_role('Shop-Readers', 'USAGE'), pg_has_role('Shop-Readers', 'MEMBER')) AS text FROM pg_roles WHERE rolname = user`;
+    await admin.keepUser('Shop-Readers', password, '1', [], null, { noLogin: true });
+    await assert.rejects(as('Shop-Readers', 'SELECT 1'), /not permitted to log in/);
+    const memberOf = ['Shop-Readers'];
+    await admin.keepOptions?.('shop-blue', { memberOf });
+    const validUntil = '2099-01-01T00:00:00+02:00';
+    await admin.keepOptions?.('shop-blue', {
+      createRoles: true,
+      bypassRls: true,
+      noInherit: true,
+      validUntil,
+      memberOf,
+    });
+    assert.deepEqual(await as('shop-blue', state), { text: 't t t f t' });
+    await admin.keepOptions?.('shop-blue', { memberOf });
+    assert.deepEqual(await as('shop-blue', state), { text: 'f f f t t' });
+    await admin.keepOptions?.('shop-blue', { validUntil: '2001-01-01T00:00:00Z' });
+    await assert.rejects(as('shop-blue', state), /password authentication failed/);
+    await admin.keepOptions?.('shop-blue', {});
+  });
+
+  await t.test('postgres takes a password, and stays a superuser without it', async () => {
+    const logInWith = (given: string) =>
+      new Client({ host, user: 'postgres', password: given }).on('error', () => undefined);
+    await admin.keepUser('postgres', 'of the team', '1');
+    await admin.keepOptions?.('postgres', { superuser: true });
+    const session = logInWith('of the team');
+    await session.connect();
+    await admin.keepOptions?.('postgres', {});
+    await admin.endUser('postgres');
+    await admin.drift?.endRevokedSessions?.([]);
+    await assert.rejects(session.query('SELECT 1'));
+    await assert.rejects(logInWith('of the team').connect(), /password authentication failed/);
+    assert.deepEqual(await as('postgres', 'SHOW is_superuser'), { is_superuser: 'on' });
+  });
+
+  await t.test("the owner's init SQL runs as superuser if asked, and an error quotes no Secret", async () => {
+    await admin.keepDatabase('Legacy', 'shop-blue');
+    const initSql = ["CREATE ROLE legacy LOGIN PASSWORD 'planted'; CREATE TABLE t ()"];
+    const setup = { ...setupOf('Legacy', { initSql }), owner: undefined };
+    assert.match(await outcomeOf(setup), /^failed .*permission denied/);
+    const fromSecret = { ...setup, initSqlFrom: [{ secret: 'first', key: 'sql' }], initSqlAsSuperuser: true };
+    for (const sql of [
+      "CREATE 'planted'",
+      "CREATE 'planted",
+      "CREATE TABLE u (n text CHECK (n = '')); INSERT INTO u VALUES ('planted')",
+    ])
+      assert.match(await outcomeOf({ ...fromSecret, initSql: [sql] }), /^failed (?!.*planted).*…/s);
+    assert.equal(await outcomeOf(fromSecret), 'done');
+    assert.deepEqual(await ask("SELECT tableowner FROM pg_tables WHERE tablename = 't'", 'Legacy'), [
+      { tableowner: 'postgres' },
+    ]);
   });
 
   await t.test('an external password is left as it is', async () => {
@@ -222,6 +279,55 @@ test('MySQL', async (t) => {
     await assert.rejects(as('shop-green', use), /denied/);
   });
 
+  await t.test('each user has its own choice of generated keys, and no login depends on it', async () => {
+    const generates = (user: string) => as(user, 'SELECT @@sql_generate_invisible_primary_key');
+    const isStale = async () => (await admin.look()).isSessionHookStale === true;
+    await sql(`CREATE USER by_hand IDENTIFIED BY '${password}'`);
+    await admin.keepOptions?.('shop-green', { actsAs: 'shop-blue', generatedPrimaryKeys: 'Disabled' });
+    assert.deepEqual(await Promise.all(['shop-green', 'shop-blue', 'by_hand'].map(generates)), [
+      '0',
+      '1',
+      '1',
+    ]);
+    assert.equal(await isStale(), false);
+    await as('shop-green', use, 'CREATE TABLE later (n int)', 'ALTER TABLE later ADD PRIMARY KEY (n)');
+    assert.equal(await as('shop-green', 'SELECT CURRENT_ROLE()'), '`shop-blue`@`%`');
+    const login = {
+      host,
+      user: 'shop-green',
+      password,
+      database: 'shop-orders',
+      ssl: { rejectUnauthorized: false },
+    };
+    const session = await createConnection(login);
+    await session.query('TABLE later').finally(() => session.destroy());
+    await assert.rejects(as('shop-green', 'SET sql_log_bin = 0'), /denied/);
+
+    await sql('SET GLOBAL sql_generate_invisible_primary_key = OFF');
+    await admin.keepOptions?.('shop-green', { actsAs: 'shop-blue', generatedPrimaryKeys: 'Enabled' });
+    assert.deepEqual(await Promise.all(['shop-green', 'shop-blue'].map(generates)), ['1', '0']);
+    assert.equal(await as('shop-green', 'SELECT CURRENT_ROLE()'), '`shop-blue`@`%`');
+    for (const damage of [
+      'DROP DATABASE quorate',
+      "SET GLOBAL init_connect = ''",
+      "SET GLOBAL mandatory_roles = ''",
+    ]) {
+      await sql(damage);
+      assert.ok(await isStale(), damage);
+      await admin.keepSessionHook();
+      assert.equal(await generates('shop-green'), '1');
+    }
+
+    await admin.keepOptions?.('shop-green', {});
+    assert.equal(await sql('SELECT CONCAT(@@init_connect, @@mandatory_roles)'), '');
+    await sql("SET GLOBAL init_connect = 'DO 1', GLOBAL sql_generate_invisible_primary_key = ON");
+    await assert.rejects(
+      async () => admin.keepOptions?.('shop-green', { generatedPrimaryKeys: 'Disabled' }),
+      /init_connect/,
+    );
+    await sql("SET GLOBAL init_connect = ''");
+  });
+
   await t.test('a name of 63 characters is granted, or refused before it exists', async () => {
     const long = `shop_${'a'.repeat(50)}_of_2027`;
     await admin.keepDatabase(long, 'shop-blue');
@@ -274,4 +380,35 @@ test('MongoDB', async (t) => {
   await assert.rejects(async () => admin.keepOptions?.('shop-api', { roles: [{ role: 'missing' }] }));
   await assert.rejects(client.db('admin').command({ serverStatus: 1 }), /not authorized/);
   await client.db('shop').collection('orders').insertOne({});
+
+  await t.test('a user logs in at its authSource, with the rights that it has at any moment', async () => {
+    async function as(authSource: string, database: string): Promise<void> {
+      const other = new MongoClient(
+        `mongodb://Web:${password}@${host}/?authSource=${authSource}&directConnection=true`,
+      );
+      await other
+        .db(database)
+        .collection('orders')
+        .insertOne({})
+        .finally(() => other.close());
+    }
+    const keepAt = (authSource: string) => admin.keepUser('Web', password, '1', [], null, { authSource });
+    await keepAt('admin');
+    await admin.keepDatabase('Blog', 'Web');
+    await admin.keepGrants?.('Web', [{ database: 'shop', access: 'readWrite' }], '1');
+    for (const database of ['Blog', 'shop']) await as('admin', database);
+    assert.deepEqual(await admin.drift?.checkUser?.('Web', password), {});
+
+    await keepAt('Blog');
+    await assert.rejects(as('admin', 'Blog'), /Authentication failed/);
+    await as('Blog', 'Blog');
+    await assert.rejects(as('Blog', 'shop'), /not authorized/);
+    await admin.keepDatabase('Blog', 'shop-api');
+    await assert.rejects(as('Blog', 'Blog'), /not authorized/);
+
+    await client.db('Blog').command({ grantRolesToUser: 'Web', roles: ['read'] });
+    assert.deepEqual(await admin.drift?.checkUser?.('Web', password), { password: true });
+    await admin.endUser('Web');
+    await assert.rejects(as('Blog', 'Blog'), /Authentication failed/);
+  });
 });

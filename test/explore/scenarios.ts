@@ -170,6 +170,13 @@ export const scenarios: Record<string, Scenario> = {
     },
   ],
 
+  /** The second round finds the roles and the Secrets that the first has left. */
+  logins(engine, mode) {
+    const declare = { do: 'declare-logins' };
+    const steps = [declare, ...onLeader('delete-pod'), { do: 'backup' }, settle, restored(engine, mode)];
+    return has(engine, 'users') ? [{ steps: [...steps, change({ users: [] }), declare, settle] }] : [];
+  },
+
   /** The writes after the backup are those that only an archive has. */
   disaster: () => [
     {

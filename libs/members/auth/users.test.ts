@@ -54,6 +54,27 @@ test('only changes are applied to the database', () => {
   assert.deepEqual(accessChange(worldOf({}, {}), present)?.ended, ['reports']);
 });
 
+test('names may have capitals, but not to tell two apart or to pass for a reserved one', () => {
+  const named = (...names: string[]) => refusals({ users: names.map((name) => ({ name })) });
+  assert.deepEqual(named('Legacy_App'), []);
+  assert.deepEqual(named('Web', 'web', 'App', 'Quorate-admin'), [
+    'users.1.name: web differs from Web only in case',
+    'users.2.name: App is reserved: choose another name',
+    'users.3.name: Quorate-admin is reserved: choose another name',
+    'users.1.name: web would share its binding Secret with Web',
+  ]);
+});
+
+test('a password has one source', () => {
+  assert.match(
+    refusals({ users: [{ ...reports, rotation: '1' }] }).join(),
+    /rotation: applies only to a generated/,
+  );
+  assert.deepEqual(refusals({ users: [{ name: 'web', secretKey: 'key' }] }), [
+    'users.0.secretKey: needs secret',
+  ]);
+});
+
 test('a user without a password is not created, nor is its database', () => {
   const asked = { users: [reports], databases: [{ name: 'sales', owner: 'reports' }] };
   assert.equal(accessChange(worldOf(asked, { reports: null }), noAccess), undefined);

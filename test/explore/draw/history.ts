@@ -183,6 +183,10 @@ function drawRound(drawing: Drawing): Step[] {
       'users' in (engine.schema.properties ?? {}) && !('users' in start) && 2,
       () => [{ do: 'change-user-password' }, { do: 'settle' }],
     ],
+    [
+      'users' in (engine.schema.properties ?? {}) && !('users' in start) && 2,
+      () => [{ do: 'declare-logins' }, { do: 'settle' }],
+    ],
   ])();
 }
 

@@ -34,6 +34,7 @@ export const sidecar: Fields = {
   },
 };
 
+const initSqlSource: Fields = { secret: 'init-sql', key: 'first.sql' };
 const missing: Values = { bad: ['missing'] };
 const duration: Values = { good: ['2h'], bad: ['soon'] };
 const password: Values = { good: ['own-password', 'other-password'], bad: ['missing'] };
@@ -162,8 +163,12 @@ export function valuesFor(engine: Engine): Record<string, Values> {
     'rootPasswordSecret.name': password,
     'rootPasswordSecret.secretKey': missing,
     users: {
-      good: [user('other-password'), user('other-password', userOptions[name])],
-      bad: [user('missing'), user('other-password', { secretKey: 'missing' })],
+      good: [user('other-password'), user('other-password', userOptions[name]), broughtUsers(name)],
+      bad: [
+        user('missing'),
+        user('other-password', { secretKey: 'missing' }),
+        user('other-password', { rotation: 'first' }),
+      ],
     },
     // Kafka's users need TLS.
     tls: name === 'kafka' ? { good: [{}], bad: [null] } : { good: [{}, null] },
@@ -231,7 +236,7 @@ export function valuesFor(engine: Engine): Record<string, Values> {
     failoverAfter: { good: ['5s', '20s'], bad: ['soon'] },
     replaceAfter: { good: ['1m', 'never'], bad: ['soon'] },
     databases: {
-      good: [[{ name: 'sales' }], [{ name: 'sales-eu', ...databaseOptions[name] }]],
+      good: [[{ name: 'sales' }], [{ name: 'Sales-EU', ...databaseOptions[name] }]],
       bad: [[{ name: 'sales', owner: 'missing' }]],
     },
     tenants: {
@@ -240,6 +245,7 @@ export function valuesFor(engine: Engine): Record<string, Values> {
     },
     extensions: { good: [['pgcrypto']], bad: [['missing']] },
     initSql: { good: [['SELECT 1']], bad: [['SELEKT 1']] },
+    initSqlFrom: { good: [[initSqlSource]], bad: [[{ ...initSqlSource, key: 'missing' }]] },
     pgHba: { good: [['host all reports all reject']], bad: [['host all']] },
     // These are fixed at creation.
     persistence: { good: [true], bad: [false] },
@@ -295,9 +301,36 @@ const userOptions: Record<string, Fields> = {
   kafka: { monitoring: true, manageTopics: true, writes: ['reports-*'] },
 };
 
+/** Logins as a team brings them along. Their passwords are generated. */
+export const broughtUsers = (engine: string): Fields[] =>
+  ({
+    postgres: [
+      { name: 'postgres', superuser: true },
+      {
+        name: 'Legacy_App',
+        createRoles: true,
+        bypassRls: true,
+        noInherit: true,
+        validUntil: '2099-01-01T00:00:00Z',
+      },
+      { name: 'Readers', noLogin: true },
+    ],
+    mysql: [{ name: 'Legacy_App', generatedPrimaryKeys: 'Disabled' }],
+    mongodb: [
+      { name: 'admin', authSource: 'admin', superuser: true },
+      { name: 'Legacy_App', authSource: 'Legacy', roles: [{ role: 'read', database: 'Legacy' }] },
+    ],
+    redis: [{ name: 'Legacy_App', access: 'read' }],
+  })[engine] ?? [{ name: 'Legacy_App' }];
+
 const databaseOptions: Record<string, Fields> = {
-  postgres: { locale: { name: 'C' }, initSql: ['SELECT 1'] },
-  mysql: { collation: 'utf8mb4_bin', initSql: ['SELECT 1'] },
+  postgres: { locale: { name: 'C' }, initSql: ['SELECT 1'], initSqlFrom: [initSqlSource] },
+  mysql: {
+    collation: 'utf8mb4_bin',
+    initSql: ['SELECT 1'],
+    initSqlFrom: [initSqlSource],
+    initSqlAsSuperuser: true,
+  },
 };
 
 const trueQueries: Record<string, string> = {

@@ -16,7 +16,7 @@ import { resources } from './resources.ts';
 import { secrets } from './secrets.ts';
 import { staging } from './staging.ts';
 import { teamOperations } from './teams.ts';
-import { changeUserPassword } from './users.ts';
+import { changeUserPassword, declareLogins } from './users.ts';
 import { waits } from './waits.ts';
 import { workers } from './workers.ts';
 
@@ -37,6 +37,7 @@ export const operations: Record<string, Operation> = {
   ...incidents,
   ...workers,
   'change-user-password': changeUserPassword,
+  'declare-logins': declareLogins,
   'planned-edit': plannedEdit,
   'hang-backup': hangBackup,
   'short-stalls': shortStalls,

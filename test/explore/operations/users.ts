@@ -1,4 +1,6 @@
+import { userBindingName } from '../../../libs/members/auth/user-bindings.ts';
 import { entriesOf } from '../checks/objects.ts';
+import { broughtUsers } from '../draw/values.ts';
 import type { Operation } from './operation.ts';
 
 /** Adds a user, whose password a DBA then changes. The user's binding Secret must log in again. */
@@ -22,5 +24,30 @@ export const changeUserPassword: Operation = {
     run.timeline.add('result', `the user is ${(await run.attempt(logsIn())) ? 'not ' : ''}locked out`);
     if (!(await run.until(logsIn, 70_000)))
       run.report([{ rule: 'spec-applied-untrue', evidence: "the user's binding Secret does not log in" }]);
+  },
+};
+
+/** Declares users without a Secret, and rotates their passwords. Each binding must log in, and the earlier one must not. */
+export const declareLogins: Operation = {
+  async run(run) {
+    const { cluster, application } = run;
+    const users = broughtUsers(cluster.engine.name);
+    const names = users.filter(({ noLogin }) => !noLogin).map(({ name }) => String(name));
+    const bindingOf = (name: string) => entriesOf(cluster.secret(userBindingName(cluster.name, name)));
+    const fail = (evidence: string) => run.report([{ rule: 'spec-applied-untrue', evidence }]);
+    const earlier = new Map<string, Record<string, string>>();
+    for (const rotation of ['first', 'second']) {
+      await run.spec.add({ users: users.map((user) => ({ ...user, rotation })) }, false);
+      for (const name of names) {
+        const before = earlier.get(name);
+        const isNew = () => ![undefined, before?.['password']].includes(bindingOf(name)['password']);
+        if (!(await run.until(async () => isNew() && application.logIn(bindingOf(name)), 70_000)))
+          return fail(`${name} does not log in with its ${rotation} generated password`);
+        if (before && !(await run.until(async () => !(await application.logIn(before)), 30_000)))
+          return fail(`${name} still logs in with its previous password`);
+        earlier.set(name, bindingOf(name));
+      }
+    }
+    run.timeline.add('result', `${names.join(', ')}: only the rotated password logs in`);
   },
 };

@@ -20,7 +20,16 @@ const neverWaiting = [
 /** These touch no member. */
 const online = [
   ...['backup', 'deletionProtection', 'maintenance', 'networkPolicy', 'paused', 'replaceAfter'],
-  ...['databases', 'topics', 'initSql', 'pgHba', 'repairEvery', 'moveRate'],
+  ...[
+    'databases',
+    'topics',
+    'initSql',
+    'initSqlFrom',
+    'initSqlAsSuperuser',
+    'pgHba',
+    'repairEvery',
+    'moveRate',
+  ],
 ];
 
 /** These may need members with new volumes. A major upgrade of PostgreSQL does. */

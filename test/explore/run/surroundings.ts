@@ -56,6 +56,7 @@ export async function createSurroundings(
     shareCpuEvenly(stageAt(place)),
     surroundings.issueCertificate(),
     ...['own-password', 'other-password'].map(surroundings.setPassword),
+    surroundings.setSecret('init-sql', { 'first.sql': 'SELECT 1' }),
     ...Object.entries(engine.configMaps ?? {}).map(([each, settings]) =>
       apply(resourceTypes.configMap, each, { data: { 'my.cnf': myCnf(settings) } }),
     ),
