@@ -121,10 +121,11 @@ spec:
                       name:
                         type: string
                         maxLength: 63
-                        pattern: ^[a-z][a-z0-9_-]*$
+                        pattern: ^[A-Za-z][A-Za-z0-9_-]*$
                         description: User name.
                       secret:
                         description: Secret with the user's password. Changing the Secret changes the password in the database.
+                          Without it, a password is generated.
                         type: string
                         minLength: 1
                       secretKey:
@@ -135,6 +136,10 @@ spec:
                         description: Another tool, such as Vault, sets the password in the database. Quorate manages only the rights,
                           and the binding has no password.
                         type: boolean
+                      rotation:
+                        description: Any text, such as a date. Each new value generates a new password.
+                        type: string
+                        maxLength: 100
                       grants:
                         description: Rights to all data of a database, including what is created later. A grant that is removed is
                           revoked.
@@ -145,7 +150,7 @@ spec:
                             database:
                               type: string
                               maxLength: 63
-                              pattern: ^[a-z][a-z0-9_-]*$
+                              pattern: ^[A-Za-z][A-Za-z0-9_-]*$
                               description: Name of the database.
                             access:
                               type: string
@@ -161,7 +166,7 @@ spec:
                           first grant.
                         type: string
                         maxLength: 63
-                        pattern: ^[a-z][a-z0-9_-]*$
+                        pattern: ^[A-Za-z][A-Za-z0-9_-]*$
                       superuser:
                         description: Gives it all rights in the whole cluster.
                         type: boolean
@@ -188,6 +193,11 @@ spec:
                               pattern: ^[\w-]{1,63}$
                           required:
                             - role
+                      authSource:
+                        description: The database in which it logs in. Defaults to app. With any other than app or admin, it can have
+                          rights only on that database.
+                        type: string
+                        pattern: ^[\w-]{1,63}$
                     required:
                       - name
                 tenants:
@@ -255,6 +265,11 @@ spec:
                                   pattern: ^[\w-]{1,63}$
                               required:
                                 - role
+                          authSource:
+                            description: The database in which it logs in. Defaults to app. With any other than app or admin, it can have
+                              rights only on that database.
+                            type: string
+                            pattern: ^[\w-]{1,63}$
                     required:
                       - namespace
                 databases:
@@ -266,14 +281,14 @@ spec:
                       name:
                         type: string
                         maxLength: 63
-                        pattern: ^[a-z][a-z0-9_-]*$
+                        pattern: ^[A-Za-z][A-Za-z0-9_-]*$
                         description: Database name.
                       owner:
                         default: app
                         description: User with all privileges on the database.
                         type: string
                         maxLength: 63
-                        pattern: ^[a-z][a-z0-9_-]*$
+                        pattern: ^[A-Za-z][A-Za-z0-9_-]*$
                     required:
                       - name
                 tls:
@@ -351,6 +366,18 @@ spec:
                               description: Name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
                               type: string
                               minLength: 1
+                            secretKeys:
+                              description: The keys of that Secret, if they have other names.
+                              type: object
+                              properties:
+                                accessKeyId:
+                                  description: The key to read instead of AWS_ACCESS_KEY_ID.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
+                                secretAccessKey:
+                                  description: The key to read instead of AWS_SECRET_ACCESS_KEY.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
                           required:
                             - bucket
                         azure:
@@ -372,6 +399,18 @@ spec:
                               description: Name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
                               type: string
                               minLength: 1
+                            secretKeys:
+                              description: The keys of that Secret, if they have other names.
+                              type: object
+                              properties:
+                                account:
+                                  description: The key to read instead of AZURE_STORAGE_ACCOUNT.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
+                                key:
+                                  description: The key to read instead of AZURE_STORAGE_KEY.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
                           required:
                             - container
                         gcs:
@@ -393,6 +432,14 @@ spec:
                               description: Name of a Secret in the same namespace, with credentials.json, the key of a service account.
                               type: string
                               minLength: 1
+                            secretKeys:
+                              description: The keys of that Secret, if they have other names.
+                              type: object
+                              properties:
+                                credentials:
+                                  description: The key to read instead of credentials.json.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
                           required:
                             - bucket
                         claim:

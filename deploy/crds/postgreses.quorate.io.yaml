@@ -157,10 +157,11 @@ spec:
                       name:
                         type: string
                         maxLength: 63
-                        pattern: ^[a-z][a-z0-9_-]*$
+                        pattern: ^[A-Za-z][A-Za-z0-9_-]*$
                         description: User name.
                       secret:
                         description: Secret with the user's password. Changing the Secret changes the password in the database.
+                          Without it, a password is generated.
                         type: string
                         minLength: 1
                       secretKey:
@@ -171,6 +172,10 @@ spec:
                         description: Another tool, such as Vault, sets the password in the database. Quorate manages only the rights,
                           and the binding has no password.
                         type: boolean
+                      rotation:
+                        description: Any text, such as a date. Each new value generates a new password.
+                        type: string
+                        maxLength: 100
                       grants:
                         description: Rights to all data of a database, including what is created later. A grant that is removed is
                           revoked.
@@ -181,7 +186,7 @@ spec:
                             database:
                               type: string
                               maxLength: 63
-                              pattern: ^[a-z][a-z0-9_-]*$
+                              pattern: ^[A-Za-z][A-Za-z0-9_-]*$
                               description: Name of the database.
                             access:
                               type: string
@@ -197,7 +202,7 @@ spec:
                           first grant.
                         type: string
                         maxLength: 63
-                        pattern: ^[a-z][a-z0-9_-]*$
+                        pattern: ^[A-Za-z][A-Za-z0-9_-]*$
                       superuser:
                         description: Gives it all rights in the whole cluster.
                         type: boolean
@@ -225,6 +230,22 @@ spec:
                       actsAs:
                         description: Another user, whose databases and objects it shares. Either login can then run the migrations.
                         type: string
+                      createRoles:
+                        description: CREATEROLE. Before PostgreSQL 16, it can then gain the rights of every role that is no superuser.
+                        type: boolean
+                      bypassRls:
+                        description: "BYPASSRLS: no row security policy applies to it."
+                        type: boolean
+                      noLogin:
+                        description: "NOLOGIN: a role that only has members, or a suspended user. Its sessions end."
+                        type: boolean
+                      noInherit:
+                        description: "NOINHERIT: it has the rights of its roles only after SET ROLE."
+                        type: boolean
+                      validUntil:
+                        description: "VALID UNTIL: the time at which its password expires, e.g. 2030-01-01T00:00:00Z."
+                        type: string
+                        format: date-time
                       settings:
                         description: "Defaults for its sessions, e.g. {search_path: shop, statement_timeout: 30s}."
                         type: object
@@ -289,6 +310,12 @@ spec:
                             type: array
                             items:
                               type: string
+                          createRoles:
+                            description: CREATEROLE. Before PostgreSQL 16, it can then gain the rights of every role that is no superuser.
+                            type: boolean
+                          bypassRls:
+                            description: "BYPASSRLS: no row security policy applies to it."
+                            type: boolean
                           extensions:
                             description: Extensions to create in its databases, by a superuser. The image must have them. Removing one
                               from the list does not drop it.
@@ -317,14 +344,14 @@ spec:
                       name:
                         type: string
                         maxLength: 63
-                        pattern: ^[a-z][a-z0-9_-]*$
+                        pattern: ^[A-Za-z][A-Za-z0-9_-]*$
                         description: Database name.
                       owner:
                         default: app
                         description: User with all privileges on the database.
                         type: string
                         maxLength: 63
-                        pattern: ^[a-z][a-z0-9_-]*$
+                        pattern: ^[A-Za-z][A-Za-z0-9_-]*$
                       extensions:
                         description: Extensions to create in this database. The image must have them. Removing one from the list does
                           not drop it.
@@ -339,6 +366,32 @@ spec:
                         items:
                           type: string
                           pattern: ^[^\0]+$
+                      initSqlFrom:
+                        description: More init SQL, from Secrets and ConfigMaps. It runs after initSql, in this order.
+                        maxItems: 20
+                        type: array
+                        items:
+                          type: object
+                          properties:
+                            secret:
+                              description: A Secret in this namespace.
+                              type: string
+                              minLength: 1
+                              maxLength: 253
+                            configMap:
+                              description: A ConfigMap in this namespace.
+                              type: string
+                              minLength: 1
+                              maxLength: 253
+                            key:
+                              type: string
+                              pattern: ^[\w.-]{1,253}$
+                              description: The key with the SQL.
+                          required:
+                            - key
+                      initSqlAsSuperuser:
+                        description: Runs the init SQL as the built-in superuser, and not as the database's owner.
+                        type: boolean
                       locale:
                         description: Locale of this database. Defaults to the cluster's. It is fixed when the database is created.
                         type: object
@@ -372,6 +425,32 @@ spec:
                   items:
                     type: string
                     pattern: ^[^\0]+$
+                initSqlFrom:
+                  description: More init SQL, from Secrets and ConfigMaps. It runs after initSql, in this order.
+                  maxItems: 20
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      secret:
+                        description: A Secret in this namespace.
+                        type: string
+                        minLength: 1
+                        maxLength: 253
+                      configMap:
+                        description: A ConfigMap in this namespace.
+                        type: string
+                        minLength: 1
+                        maxLength: 253
+                      key:
+                        type: string
+                        pattern: ^[\w.-]{1,253}$
+                        description: The key with the SQL.
+                    required:
+                      - key
+                initSqlAsSuperuser:
+                  description: Runs the init SQL as the built-in superuser, and not as the database's owner.
+                  type: boolean
                 pgHba:
                   maxItems: 100
                   type: array
@@ -508,6 +587,18 @@ spec:
                               description: Name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
                               type: string
                               minLength: 1
+                            secretKeys:
+                              description: The keys of that Secret, if they have other names.
+                              type: object
+                              properties:
+                                accessKeyId:
+                                  description: The key to read instead of AWS_ACCESS_KEY_ID.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
+                                secretAccessKey:
+                                  description: The key to read instead of AWS_SECRET_ACCESS_KEY.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
                           required:
                             - bucket
                         azure:
@@ -529,6 +620,18 @@ spec:
                               description: Name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
                               type: string
                               minLength: 1
+                            secretKeys:
+                              description: The keys of that Secret, if they have other names.
+                              type: object
+                              properties:
+                                account:
+                                  description: The key to read instead of AZURE_STORAGE_ACCOUNT.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
+                                key:
+                                  description: The key to read instead of AZURE_STORAGE_KEY.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
                           required:
                             - container
                         gcs:
@@ -550,6 +653,14 @@ spec:
                               description: Name of a Secret in the same namespace, with credentials.json, the key of a service account.
                               type: string
                               minLength: 1
+                            secretKeys:
+                              description: The keys of that Secret, if they have other names.
+                              type: object
+                              properties:
+                                credentials:
+                                  description: The key to read instead of credentials.json.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
                           required:
                             - bucket
                         claim:
@@ -812,6 +923,18 @@ spec:
                                   description: Name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
                                   type: string
                                   minLength: 1
+                                secretKeys:
+                                  description: The keys of that Secret, if they have other names.
+                                  type: object
+                                  properties:
+                                    accessKeyId:
+                                      description: The key to read instead of AWS_ACCESS_KEY_ID.
+                                      type: string
+                                      pattern: ^[\w.-]{1,253}$
+                                    secretAccessKey:
+                                      description: The key to read instead of AWS_SECRET_ACCESS_KEY.
+                                      type: string
+                                      pattern: ^[\w.-]{1,253}$
                               required:
                                 - bucket
                             azure:
@@ -833,6 +956,18 @@ spec:
                                   description: Name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
                                   type: string
                                   minLength: 1
+                                secretKeys:
+                                  description: The keys of that Secret, if they have other names.
+                                  type: object
+                                  properties:
+                                    account:
+                                      description: The key to read instead of AZURE_STORAGE_ACCOUNT.
+                                      type: string
+                                      pattern: ^[\w.-]{1,253}$
+                                    key:
+                                      description: The key to read instead of AZURE_STORAGE_KEY.
+                                      type: string
+                                      pattern: ^[\w.-]{1,253}$
                               required:
                                 - container
                             gcs:
@@ -854,6 +989,14 @@ spec:
                                   description: Name of a Secret in the same namespace, with credentials.json, the key of a service account.
                                   type: string
                                   minLength: 1
+                                secretKeys:
+                                  description: The keys of that Secret, if they have other names.
+                                  type: object
+                                  properties:
+                                    credentials:
+                                      description: The key to read instead of credentials.json.
+                                      type: string
+                                      pattern: ^[\w.-]{1,253}$
                               required:
                                 - bucket
                             claim:

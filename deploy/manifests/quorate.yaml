@@ -439,6 +439,18 @@ spec:
                               description: Name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
                               type: string
                               minLength: 1
+                            secretKeys:
+                              description: The keys of that Secret, if they have other names.
+                              type: object
+                              properties:
+                                accessKeyId:
+                                  description: The key to read instead of AWS_ACCESS_KEY_ID.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
+                                secretAccessKey:
+                                  description: The key to read instead of AWS_SECRET_ACCESS_KEY.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
                           required:
                             - bucket
                         azure:
@@ -460,6 +472,18 @@ spec:
                               description: Name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
                               type: string
                               minLength: 1
+                            secretKeys:
+                              description: The keys of that Secret, if they have other names.
+                              type: object
+                              properties:
+                                account:
+                                  description: The key to read instead of AZURE_STORAGE_ACCOUNT.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
+                                key:
+                                  description: The key to read instead of AZURE_STORAGE_KEY.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
                           required:
                             - container
                         gcs:
@@ -481,6 +505,14 @@ spec:
                               description: Name of a Secret in the same namespace, with credentials.json, the key of a service account.
                               type: string
                               minLength: 1
+                            secretKeys:
+                              description: The keys of that Secret, if they have other names.
+                              type: object
+                              properties:
+                                credentials:
+                                  description: The key to read instead of credentials.json.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
                           required:
                             - bucket
                         claim:
@@ -1547,6 +1579,18 @@ spec:
                           description: Name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
                           type: string
                           minLength: 1
+                        secretKeys:
+                          description: The keys of that Secret, if they have other names.
+                          type: object
+                          properties:
+                            accessKeyId:
+                              description: The key to read instead of AWS_ACCESS_KEY_ID.
+                              type: string
+                              pattern: ^[\w.-]{1,253}$
+                            secretAccessKey:
+                              description: The key to read instead of AWS_SECRET_ACCESS_KEY.
+                              type: string
+                              pattern: ^[\w.-]{1,253}$
                       required:
                         - bucket
                     azure:
@@ -1568,6 +1612,18 @@ spec:
                           description: Name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
                           type: string
                           minLength: 1
+                        secretKeys:
+                          description: The keys of that Secret, if they have other names.
+                          type: object
+                          properties:
+                            account:
+                              description: The key to read instead of AZURE_STORAGE_ACCOUNT.
+                              type: string
+                              pattern: ^[\w.-]{1,253}$
+                            key:
+                              description: The key to read instead of AZURE_STORAGE_KEY.
+                              type: string
+                              pattern: ^[\w.-]{1,253}$
                       required:
                         - container
                     gcs:
@@ -1589,6 +1645,14 @@ spec:
                           description: Name of a Secret in the same namespace, with credentials.json, the key of a service account.
                           type: string
                           minLength: 1
+                        secretKeys:
+                          description: The keys of that Secret, if they have other names.
+                          type: object
+                          properties:
+                            credentials:
+                              description: The key to read instead of credentials.json.
+                              type: string
+                              pattern: ^[\w.-]{1,253}$
                       required:
                         - bucket
                     claim:
@@ -1979,10 +2043,11 @@ spec:
                       name:
                         type: string
                         maxLength: 63
-                        pattern: ^[a-z][a-z0-9_-]*$
+                        pattern: ^[A-Za-z][A-Za-z0-9_-]*$
                         description: User name.
                       secret:
                         description: Secret with the user's password. Changing the Secret changes the password in the database.
+                          Without it, a password is generated.
                         type: string
                         minLength: 1
                       secretKey:
@@ -1993,6 +2058,10 @@ spec:
                         description: Another tool, such as Vault, sets the password in the database. Quorate manages only the rights,
                           and the binding has no password.
                         type: boolean
+                      rotation:
+                        description: Any text, such as a date. Each new value generates a new password.
+                        type: string
+                        maxLength: 100
                       grants:
                         description: Rights to all data of a keyspace, including what is created later. A grant that is removed is
                           revoked.
@@ -2003,7 +2072,7 @@ spec:
                             database:
                               type: string
                               maxLength: 63
-                              pattern: ^[a-z][a-z0-9_-]*$
+                              pattern: ^[A-Za-z][A-Za-z0-9_-]*$
                               description: Name of the keyspace.
                             access:
                               type: string
@@ -2019,7 +2088,7 @@ spec:
                           first grant.
                         type: string
                         maxLength: 63
-                        pattern: ^[a-z][a-z0-9_-]*$
+                        pattern: ^[A-Za-z][A-Za-z0-9_-]*$
                       superuser:
                         description: Gives it all rights in the whole cluster.
                         type: boolean
@@ -2114,6 +2183,18 @@ spec:
                               description: Name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
                               type: string
                               minLength: 1
+                            secretKeys:
+                              description: The keys of that Secret, if they have other names.
+                              type: object
+                              properties:
+                                accessKeyId:
+                                  description: The key to read instead of AWS_ACCESS_KEY_ID.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
+                                secretAccessKey:
+                                  description: The key to read instead of AWS_SECRET_ACCESS_KEY.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
                           required:
                             - bucket
                         azure:
@@ -2135,6 +2216,18 @@ spec:
                               description: Name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
                               type: string
                               minLength: 1
+                            secretKeys:
+                              description: The keys of that Secret, if they have other names.
+                              type: object
+                              properties:
+                                account:
+                                  description: The key to read instead of AZURE_STORAGE_ACCOUNT.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
+                                key:
+                                  description: The key to read instead of AZURE_STORAGE_KEY.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
                           required:
                             - container
                         gcs:
@@ -2156,6 +2249,14 @@ spec:
                               description: Name of a Secret in the same namespace, with credentials.json, the key of a service account.
                               type: string
                               minLength: 1
+                            secretKeys:
+                              description: The keys of that Secret, if they have other names.
+                              type: object
+                              properties:
+                                credentials:
+                                  description: The key to read instead of credentials.json.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
                           required:
                             - bucket
                         claim:
@@ -3742,6 +3843,18 @@ spec:
                               description: Name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
                               type: string
                               minLength: 1
+                            secretKeys:
+                              description: The keys of that Secret, if they have other names.
+                              type: object
+                              properties:
+                                accessKeyId:
+                                  description: The key to read instead of AWS_ACCESS_KEY_ID.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
+                                secretAccessKey:
+                                  description: The key to read instead of AWS_SECRET_ACCESS_KEY.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
                           required:
                             - bucket
                         azure:
@@ -3763,6 +3876,18 @@ spec:
                               description: Name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
                               type: string
                               minLength: 1
+                            secretKeys:
+                              description: The keys of that Secret, if they have other names.
+                              type: object
+                              properties:
+                                account:
+                                  description: The key to read instead of AZURE_STORAGE_ACCOUNT.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
+                                key:
+                                  description: The key to read instead of AZURE_STORAGE_KEY.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
                           required:
                             - container
                         gcs:
@@ -3784,6 +3909,14 @@ spec:
                               description: Name of a Secret in the same namespace, with credentials.json, the key of a service account.
                               type: string
                               minLength: 1
+                            secretKeys:
+                              description: The keys of that Secret, if they have other names.
+                              type: object
+                              properties:
+                                credentials:
+                                  description: The key to read instead of credentials.json.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
                           required:
                             - bucket
                         claim:
@@ -5688,10 +5821,11 @@ spec:
                       name:
                         type: string
                         maxLength: 63
-                        pattern: ^[a-z][a-z0-9_-]*$
+                        pattern: ^[A-Za-z][A-Za-z0-9_-]*$
                         description: User name.
                       secret:
                         description: Secret with the user's password. Changing the Secret changes the password in the database.
+                          Without it, a password is generated.
                         type: string
                         minLength: 1
                       secretKey:
@@ -5702,6 +5836,10 @@ spec:
                         description: Another tool, such as Vault, sets the password in the database. Quorate manages only the rights,
                           and the binding has no password.
                         type: boolean
+                      rotation:
+                        description: Any text, such as a date. Each new value generates a new password.
+                        type: string
+                        maxLength: 100
                       superuser:
                         description: Gives it all rights in the whole cluster.
                         type: boolean
@@ -5829,6 +5967,18 @@ spec:
                               description: Name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
                               type: string
                               minLength: 1
+                            secretKeys:
+                              description: The keys of that Secret, if they have other names.
+                              type: object
+                              properties:
+                                accessKeyId:
+                                  description: The key to read instead of AWS_ACCESS_KEY_ID.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
+                                secretAccessKey:
+                                  description: The key to read instead of AWS_SECRET_ACCESS_KEY.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
                           required:
                             - bucket
                         azure:
@@ -5850,6 +6000,18 @@ spec:
                               description: Name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
                               type: string
                               minLength: 1
+                            secretKeys:
+                              description: The keys of that Secret, if they have other names.
+                              type: object
+                              properties:
+                                account:
+                                  description: The key to read instead of AZURE_STORAGE_ACCOUNT.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
+                                key:
+                                  description: The key to read instead of AZURE_STORAGE_KEY.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
                           required:
                             - container
                         gcs:
@@ -5871,6 +6033,14 @@ spec:
                               description: Name of a Secret in the same namespace, with credentials.json, the key of a service account.
                               type: string
                               minLength: 1
+                            secretKeys:
+                              description: The keys of that Secret, if they have other names.
+                              type: object
+                              properties:
+                                credentials:
+                                  description: The key to read instead of credentials.json.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
                           required:
                             - bucket
                         claim:
@@ -6994,10 +7164,11 @@ spec:
                       name:
                         type: string
                         maxLength: 63
-                        pattern: ^[a-z][a-z0-9_-]*$
+                        pattern: ^[A-Za-z][A-Za-z0-9_-]*$
                         description: User name.
                       secret:
                         description: Secret with the user's password. Changing the Secret changes the password in the database.
+                          Without it, a password is generated.
                         type: string
                         minLength: 1
                       secretKey:
@@ -7008,6 +7179,10 @@ spec:
                         description: Another tool, such as Vault, sets the password in the database. Quorate manages only the rights,
                           and the binding has no password.
                         type: boolean
+                      rotation:
+                        description: Any text, such as a date. Each new value generates a new password.
+                        type: string
+                        maxLength: 100
                       grants:
                         description: Rights to all data of a database, including what is created later. A grant that is removed is
                           revoked.
@@ -7018,7 +7193,7 @@ spec:
                             database:
                               type: string
                               maxLength: 63
-                              pattern: ^[a-z][a-z0-9_-]*$
+                              pattern: ^[A-Za-z][A-Za-z0-9_-]*$
                               description: Name of the database.
                             access:
                               type: string
@@ -7034,7 +7209,7 @@ spec:
                           first grant.
                         type: string
                         maxLength: 63
-                        pattern: ^[a-z][a-z0-9_-]*$
+                        pattern: ^[A-Za-z][A-Za-z0-9_-]*$
                       superuser:
                         description: Gives it all rights in the whole cluster.
                         type: boolean
@@ -7061,6 +7236,11 @@ spec:
                               pattern: ^[\w-]{1,63}$
                           required:
                             - role
+                      authSource:
+                        description: The database in which it logs in. Defaults to app. With any other than app or admin, it can have
+                          rights only on that database.
+                        type: string
+                        pattern: ^[\w-]{1,63}$
                     required:
                       - name
                 tenants:
@@ -7128,6 +7308,11 @@ spec:
                                   pattern: ^[\w-]{1,63}$
                               required:
                                 - role
+                          authSource:
+                            description: The database in which it logs in. Defaults to app. With any other than app or admin, it can have
+                              rights only on that database.
+                            type: string
+                            pattern: ^[\w-]{1,63}$
                     required:
                       - namespace
                 databases:
@@ -7139,14 +7324,14 @@ spec:
                       name:
                         type: string
                         maxLength: 63
-                        pattern: ^[a-z][a-z0-9_-]*$
+                        pattern: ^[A-Za-z][A-Za-z0-9_-]*$
                         description: Database name.
                       owner:
                         default: app
                         description: User with all privileges on the database.
                         type: string
                         maxLength: 63
-                        pattern: ^[a-z][a-z0-9_-]*$
+                        pattern: ^[A-Za-z][A-Za-z0-9_-]*$
                     required:
                       - name
                 tls:
@@ -7224,6 +7409,18 @@ spec:
                               description: Name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
                               type: string
                               minLength: 1
+                            secretKeys:
+                              description: The keys of that Secret, if they have other names.
+                              type: object
+                              properties:
+                                accessKeyId:
+                                  description: The key to read instead of AWS_ACCESS_KEY_ID.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
+                                secretAccessKey:
+                                  description: The key to read instead of AWS_SECRET_ACCESS_KEY.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
                           required:
                             - bucket
                         azure:
@@ -7245,6 +7442,18 @@ spec:
                               description: Name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
                               type: string
                               minLength: 1
+                            secretKeys:
+                              description: The keys of that Secret, if they have other names.
+                              type: object
+                              properties:
+                                account:
+                                  description: The key to read instead of AZURE_STORAGE_ACCOUNT.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
+                                key:
+                                  description: The key to read instead of AZURE_STORAGE_KEY.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
                           required:
                             - container
                         gcs:
@@ -7266,6 +7475,14 @@ spec:
                               description: Name of a Secret in the same namespace, with credentials.json, the key of a service account.
                               type: string
                               minLength: 1
+                            secretKeys:
+                              description: The keys of that Secret, if they have other names.
+                              type: object
+                              properties:
+                                credentials:
+                                  description: The key to read instead of credentials.json.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
                           required:
                             - bucket
                         claim:
@@ -8981,6 +9198,11 @@ spec:
                   description: Refuses to create MyISAM, ARCHIVE and BLACKHOLE tables, also temporary ones. Group Replication
                     takes no write to them.
                   type: boolean
+                convertToInnodb:
+                  description: Creates an InnoDB table, with a warning, where a statement asks for MyISAM, ARCHIVE or BLACKHOLE.
+                    It takes NO_ENGINE_SUBSTITUTION out of the default sql_mode. Group Replication takes no
+                    write to those other tables.
+                  type: boolean
                 sslSecret:
                   description: "Secret with the TLS certificate of all members: ca.crt, tls.crt and tls.key. Unlike tls, it
                     admits plaintext clients too."
@@ -9058,10 +9280,11 @@ spec:
                       name:
                         type: string
                         maxLength: 32
-                        pattern: ^[a-z][a-z0-9_-]*$
+                        pattern: ^[A-Za-z][A-Za-z0-9_-]*$
                         description: User name.
                       secret:
                         description: Secret with the user's password. Changing the Secret changes the password in the database.
+                          Without it, a password is generated.
                         type: string
                         minLength: 1
                       secretKey:
@@ -9072,6 +9295,10 @@ spec:
                         description: Another tool, such as Vault, sets the password in the database. Quorate manages only the rights,
                           and the binding has no password.
                         type: boolean
+                      rotation:
+                        description: Any text, such as a date. Each new value generates a new password.
+                        type: string
+                        maxLength: 100
                       grants:
                         description: Rights to all data of a database, including what is created later. A grant that is removed is
                           revoked.
@@ -9082,7 +9309,7 @@ spec:
                             database:
                               type: string
                               maxLength: 63
-                              pattern: ^[a-z][a-z0-9_-]*$
+                              pattern: ^[A-Za-z][A-Za-z0-9_-]*$
                               description: Name of the database.
                             access:
                               type: string
@@ -9098,7 +9325,7 @@ spec:
                           first grant.
                         type: string
                         maxLength: 63
-                        pattern: ^[a-z][a-z0-9_-]*$
+                        pattern: ^[A-Za-z][A-Za-z0-9_-]*$
                       superuser:
                         description: Gives it all rights in the whole cluster.
                         type: boolean
@@ -9140,6 +9367,13 @@ spec:
                               pattern: ^[\w-]{1,63}\*?$
                           required:
                             - privilege
+                      generatedPrimaryKeys:
+                        description: Whether a table that it creates without a primary key gets an invisible one. Defaults to the
+                          setting sql_generate_invisible_primary_key of the cluster, which is on.
+                        type: string
+                        enum:
+                          - Enabled
+                          - Disabled
                     required:
                       - name
                 tenants:
@@ -9234,14 +9468,14 @@ spec:
                       name:
                         type: string
                         maxLength: 63
-                        pattern: ^[a-z][a-z0-9_-]*$
+                        pattern: ^[A-Za-z][A-Za-z0-9_-]*$
                         description: Database name.
                       owner:
                         default: root
                         description: User with all privileges on the database.
                         type: string
                         maxLength: 63
-                        pattern: ^[a-z][a-z0-9_-]*$
+                        pattern: ^[A-Za-z][A-Za-z0-9_-]*$
                       characterSet:
                         description: Default character set of its new tables, e.g. utf8mb4.
                         type: string
@@ -9257,6 +9491,32 @@ spec:
                         items:
                           type: string
                           pattern: ^[^\0]+$
+                      initSqlFrom:
+                        description: More init SQL, from Secrets and ConfigMaps. It runs after initSql, in this order.
+                        maxItems: 20
+                        type: array
+                        items:
+                          type: object
+                          properties:
+                            secret:
+                              description: A Secret in this namespace.
+                              type: string
+                              minLength: 1
+                              maxLength: 253
+                            configMap:
+                              description: A ConfigMap in this namespace.
+                              type: string
+                              minLength: 1
+                              maxLength: 253
+                            key:
+                              type: string
+                              pattern: ^[\w.-]{1,253}$
+                              description: The key with the SQL.
+                          required:
+                            - key
+                      initSqlAsSuperuser:
+                        description: Runs the init SQL as the built-in superuser, and not as the database's owner.
+                        type: boolean
                     required:
                       - name
                 source:
@@ -9324,6 +9584,18 @@ spec:
                                   description: Name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
                                   type: string
                                   minLength: 1
+                                secretKeys:
+                                  description: The keys of that Secret, if they have other names.
+                                  type: object
+                                  properties:
+                                    accessKeyId:
+                                      description: The key to read instead of AWS_ACCESS_KEY_ID.
+                                      type: string
+                                      pattern: ^[\w.-]{1,253}$
+                                    secretAccessKey:
+                                      description: The key to read instead of AWS_SECRET_ACCESS_KEY.
+                                      type: string
+                                      pattern: ^[\w.-]{1,253}$
                               required:
                                 - bucket
                             azure:
@@ -9345,6 +9617,18 @@ spec:
                                   description: Name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
                                   type: string
                                   minLength: 1
+                                secretKeys:
+                                  description: The keys of that Secret, if they have other names.
+                                  type: object
+                                  properties:
+                                    account:
+                                      description: The key to read instead of AZURE_STORAGE_ACCOUNT.
+                                      type: string
+                                      pattern: ^[\w.-]{1,253}$
+                                    key:
+                                      description: The key to read instead of AZURE_STORAGE_KEY.
+                                      type: string
+                                      pattern: ^[\w.-]{1,253}$
                               required:
                                 - container
                             gcs:
@@ -9366,6 +9650,14 @@ spec:
                                   description: Name of a Secret in the same namespace, with credentials.json, the key of a service account.
                                   type: string
                                   minLength: 1
+                                secretKeys:
+                                  description: The keys of that Secret, if they have other names.
+                                  type: object
+                                  properties:
+                                    credentials:
+                                      description: The key to read instead of credentials.json.
+                                      type: string
+                                      pattern: ^[\w.-]{1,253}$
                               required:
                                 - bucket
                             claim:
@@ -9497,6 +9789,18 @@ spec:
                               description: Name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
                               type: string
                               minLength: 1
+                            secretKeys:
+                              description: The keys of that Secret, if they have other names.
+                              type: object
+                              properties:
+                                accessKeyId:
+                                  description: The key to read instead of AWS_ACCESS_KEY_ID.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
+                                secretAccessKey:
+                                  description: The key to read instead of AWS_SECRET_ACCESS_KEY.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
                           required:
                             - bucket
                         azure:
@@ -9518,6 +9822,18 @@ spec:
                               description: Name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
                               type: string
                               minLength: 1
+                            secretKeys:
+                              description: The keys of that Secret, if they have other names.
+                              type: object
+                              properties:
+                                account:
+                                  description: The key to read instead of AZURE_STORAGE_ACCOUNT.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
+                                key:
+                                  description: The key to read instead of AZURE_STORAGE_KEY.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
                           required:
                             - container
                         gcs:
@@ -9539,6 +9855,14 @@ spec:
                               description: Name of a Secret in the same namespace, with credentials.json, the key of a service account.
                               type: string
                               minLength: 1
+                            secretKeys:
+                              description: The keys of that Secret, if they have other names.
+                              type: object
+                              properties:
+                                credentials:
+                                  description: The key to read instead of credentials.json.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
                           required:
                             - bucket
                         claim:
@@ -10925,6 +11249,18 @@ spec:
                               description: Name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
                               type: string
                               minLength: 1
+                            secretKeys:
+                              description: The keys of that Secret, if they have other names.
+                              type: object
+                              properties:
+                                accessKeyId:
+                                  description: The key to read instead of AWS_ACCESS_KEY_ID.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
+                                secretAccessKey:
+                                  description: The key to read instead of AWS_SECRET_ACCESS_KEY.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
                           required:
                             - bucket
                         azure:
@@ -10946,6 +11282,18 @@ spec:
                               description: Name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
                               type: string
                               minLength: 1
+                            secretKeys:
+                              description: The keys of that Secret, if they have other names.
+                              type: object
+                              properties:
+                                account:
+                                  description: The key to read instead of AZURE_STORAGE_ACCOUNT.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
+                                key:
+                                  description: The key to read instead of AZURE_STORAGE_KEY.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
                           required:
                             - container
                         gcs:
@@ -10967,6 +11315,14 @@ spec:
                               description: Name of a Secret in the same namespace, with credentials.json, the key of a service account.
                               type: string
                               minLength: 1
+                            secretKeys:
+                              description: The keys of that Secret, if they have other names.
+                              type: object
+                              properties:
+                                credentials:
+                                  description: The key to read instead of credentials.json.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
                           required:
                             - bucket
                         claim:
@@ -12131,10 +12487,11 @@ spec:
                       name:
                         type: string
                         maxLength: 63
-                        pattern: ^[a-z][a-z0-9_-]*$
+                        pattern: ^[A-Za-z][A-Za-z0-9_-]*$
                         description: User name.
                       secret:
                         description: Secret with the user's password. Changing the Secret changes the password in the database.
+                          Without it, a password is generated.
                         type: string
                         minLength: 1
                       secretKey:
@@ -12145,6 +12502,10 @@ spec:
                         description: Another tool, such as Vault, sets the password in the database. Quorate manages only the rights,
                           and the binding has no password.
                         type: boolean
+                      rotation:
+                        description: Any text, such as a date. Each new value generates a new password.
+                        type: string
+                        maxLength: 100
                       grants:
                         description: Rights to all data of a database, including what is created later. A grant that is removed is
                           revoked.
@@ -12155,7 +12516,7 @@ spec:
                             database:
                               type: string
                               maxLength: 63
-                              pattern: ^[a-z][a-z0-9_-]*$
+                              pattern: ^[A-Za-z][A-Za-z0-9_-]*$
                               description: Name of the database.
                             access:
                               type: string
@@ -12171,7 +12532,7 @@ spec:
                           first grant.
                         type: string
                         maxLength: 63
-                        pattern: ^[a-z][a-z0-9_-]*$
+                        pattern: ^[A-Za-z][A-Za-z0-9_-]*$
                       superuser:
                         description: Gives it all rights in the whole cluster.
                         type: boolean
@@ -12199,6 +12560,22 @@ spec:
                       actsAs:
                         description: Another user, whose databases and objects it shares. Either login can then run the migrations.
                         type: string
+                      createRoles:
+                        description: CREATEROLE. Before PostgreSQL 16, it can then gain the rights of every role that is no superuser.
+                        type: boolean
+                      bypassRls:
+                        description: "BYPASSRLS: no row security policy applies to it."
+                        type: boolean
+                      noLogin:
+                        description: "NOLOGIN: a role that only has members, or a suspended user. Its sessions end."
+                        type: boolean
+                      noInherit:
+                        description: "NOINHERIT: it has the rights of its roles only after SET ROLE."
+                        type: boolean
+                      validUntil:
+                        description: "VALID UNTIL: the time at which its password expires, e.g. 2030-01-01T00:00:00Z."
+                        type: string
+                        format: date-time
                       settings:
                         description: "Defaults for its sessions, e.g. {search_path: shop, statement_timeout: 30s}."
                         type: object
@@ -12263,6 +12640,12 @@ spec:
                             type: array
                             items:
                               type: string
+                          createRoles:
+                            description: CREATEROLE. Before PostgreSQL 16, it can then gain the rights of every role that is no superuser.
+                            type: boolean
+                          bypassRls:
+                            description: "BYPASSRLS: no row security policy applies to it."
+                            type: boolean
                           extensions:
                             description: Extensions to create in its databases, by a superuser. The image must have them. Removing one
                               from the list does not drop it.
@@ -12291,14 +12674,14 @@ spec:
                       name:
                         type: string
                         maxLength: 63
-                        pattern: ^[a-z][a-z0-9_-]*$
+                        pattern: ^[A-Za-z][A-Za-z0-9_-]*$
                         description: Database name.
                       owner:
                         default: app
                         description: User with all privileges on the database.
                         type: string
                         maxLength: 63
-                        pattern: ^[a-z][a-z0-9_-]*$
+                        pattern: ^[A-Za-z][A-Za-z0-9_-]*$
                       extensions:
                         description: Extensions to create in this database. The image must have them. Removing one from the list does
                           not drop it.
@@ -12313,6 +12696,32 @@ spec:
                         items:
                           type: string
                           pattern: ^[^\0]+$
+                      initSqlFrom:
+                        description: More init SQL, from Secrets and ConfigMaps. It runs after initSql, in this order.
+                        maxItems: 20
+                        type: array
+                        items:
+                          type: object
+                          properties:
+                            secret:
+                              description: A Secret in this namespace.
+                              type: string
+                              minLength: 1
+                              maxLength: 253
+                            configMap:
+                              description: A ConfigMap in this namespace.
+                              type: string
+                              minLength: 1
+                              maxLength: 253
+                            key:
+                              type: string
+                              pattern: ^[\w.-]{1,253}$
+                              description: The key with the SQL.
+                          required:
+                            - key
+                      initSqlAsSuperuser:
+                        description: Runs the init SQL as the built-in superuser, and not as the database's owner.
+                        type: boolean
                       locale:
                         description: Locale of this database. Defaults to the cluster's. It is fixed when the database is created.
                         type: object
@@ -12346,6 +12755,32 @@ spec:
                   items:
                     type: string
                     pattern: ^[^\0]+$
+                initSqlFrom:
+                  description: More init SQL, from Secrets and ConfigMaps. It runs after initSql, in this order.
+                  maxItems: 20
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      secret:
+                        description: A Secret in this namespace.
+                        type: string
+                        minLength: 1
+                        maxLength: 253
+                      configMap:
+                        description: A ConfigMap in this namespace.
+                        type: string
+                        minLength: 1
+                        maxLength: 253
+                      key:
+                        type: string
+                        pattern: ^[\w.-]{1,253}$
+                        description: The key with the SQL.
+                    required:
+                      - key
+                initSqlAsSuperuser:
+                  description: Runs the init SQL as the built-in superuser, and not as the database's owner.
+                  type: boolean
                 pgHba:
                   maxItems: 100
                   type: array
@@ -12482,6 +12917,18 @@ spec:
                               description: Name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
                               type: string
                               minLength: 1
+                            secretKeys:
+                              description: The keys of that Secret, if they have other names.
+                              type: object
+                              properties:
+                                accessKeyId:
+                                  description: The key to read instead of AWS_ACCESS_KEY_ID.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
+                                secretAccessKey:
+                                  description: The key to read instead of AWS_SECRET_ACCESS_KEY.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
                           required:
                             - bucket
                         azure:
@@ -12503,6 +12950,18 @@ spec:
                               description: Name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
                               type: string
                               minLength: 1
+                            secretKeys:
+                              description: The keys of that Secret, if they have other names.
+                              type: object
+                              properties:
+                                account:
+                                  description: The key to read instead of AZURE_STORAGE_ACCOUNT.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
+                                key:
+                                  description: The key to read instead of AZURE_STORAGE_KEY.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
                           required:
                             - container
                         gcs:
@@ -12524,6 +12983,14 @@ spec:
                               description: Name of a Secret in the same namespace, with credentials.json, the key of a service account.
                               type: string
                               minLength: 1
+                            secretKeys:
+                              description: The keys of that Secret, if they have other names.
+                              type: object
+                              properties:
+                                credentials:
+                                  description: The key to read instead of credentials.json.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
                           required:
                             - bucket
                         claim:
@@ -12786,6 +13253,18 @@ spec:
                                   description: Name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
                                   type: string
                                   minLength: 1
+                                secretKeys:
+                                  description: The keys of that Secret, if they have other names.
+                                  type: object
+                                  properties:
+                                    accessKeyId:
+                                      description: The key to read instead of AWS_ACCESS_KEY_ID.
+                                      type: string
+                                      pattern: ^[\w.-]{1,253}$
+                                    secretAccessKey:
+                                      description: The key to read instead of AWS_SECRET_ACCESS_KEY.
+                                      type: string
+                                      pattern: ^[\w.-]{1,253}$
                               required:
                                 - bucket
                             azure:
@@ -12807,6 +13286,18 @@ spec:
                                   description: Name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
                                   type: string
                                   minLength: 1
+                                secretKeys:
+                                  description: The keys of that Secret, if they have other names.
+                                  type: object
+                                  properties:
+                                    account:
+                                      description: The key to read instead of AZURE_STORAGE_ACCOUNT.
+                                      type: string
+                                      pattern: ^[\w.-]{1,253}$
+                                    key:
+                                      description: The key to read instead of AZURE_STORAGE_KEY.
+                                      type: string
+                                      pattern: ^[\w.-]{1,253}$
                               required:
                                 - container
                             gcs:
@@ -12828,6 +13319,14 @@ spec:
                                   description: Name of a Secret in the same namespace, with credentials.json, the key of a service account.
                                   type: string
                                   minLength: 1
+                                secretKeys:
+                                  description: The keys of that Secret, if they have other names.
+                                  type: object
+                                  properties:
+                                    credentials:
+                                      description: The key to read instead of credentials.json.
+                                      type: string
+                                      pattern: ^[\w.-]{1,253}$
                               required:
                                 - bucket
                             claim:
@@ -14109,16 +14608,21 @@ spec:
                       name:
                         type: string
                         maxLength: 63
-                        pattern: ^[a-z][a-z0-9_-]*$
+                        pattern: ^[A-Za-z][A-Za-z0-9_-]*$
                         description: User name.
                       secret:
                         description: Secret with the user's password. Changing the Secret changes the password in the database.
+                          Without it, a password is generated.
                         type: string
                         minLength: 1
                       secretKey:
                         description: The key of the password in that Secret. Defaults to "password".
                         type: string
                         pattern: ^[\w.-]{1,253}$
+                      rotation:
+                        description: Any text, such as a date. Each new value generates a new password.
+                        type: string
+                        maxLength: 100
                       access:
                         type: string
                         enum:
@@ -14223,6 +14727,18 @@ spec:
                               description: Name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
                               type: string
                               minLength: 1
+                            secretKeys:
+                              description: The keys of that Secret, if they have other names.
+                              type: object
+                              properties:
+                                accessKeyId:
+                                  description: The key to read instead of AWS_ACCESS_KEY_ID.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
+                                secretAccessKey:
+                                  description: The key to read instead of AWS_SECRET_ACCESS_KEY.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
                           required:
                             - bucket
                         azure:
@@ -14244,6 +14760,18 @@ spec:
                               description: Name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
                               type: string
                               minLength: 1
+                            secretKeys:
+                              description: The keys of that Secret, if they have other names.
+                              type: object
+                              properties:
+                                account:
+                                  description: The key to read instead of AZURE_STORAGE_ACCOUNT.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
+                                key:
+                                  description: The key to read instead of AZURE_STORAGE_KEY.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
                           required:
                             - container
                         gcs:
@@ -14265,6 +14793,14 @@ spec:
                               description: Name of a Secret in the same namespace, with credentials.json, the key of a service account.
                               type: string
                               minLength: 1
+                            secretKeys:
+                              description: The keys of that Secret, if they have other names.
+                              type: object
+                              properties:
+                                credentials:
+                                  description: The key to read instead of credentials.json.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
                           required:
                             - bucket
                         claim:
@@ -15419,6 +15955,18 @@ spec:
                               description: Name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
                               type: string
                               minLength: 1
+                            secretKeys:
+                              description: The keys of that Secret, if they have other names.
+                              type: object
+                              properties:
+                                accessKeyId:
+                                  description: The key to read instead of AWS_ACCESS_KEY_ID.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
+                                secretAccessKey:
+                                  description: The key to read instead of AWS_SECRET_ACCESS_KEY.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
                           required:
                             - bucket
                         azure:
@@ -15440,6 +15988,18 @@ spec:
                               description: Name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
                               type: string
                               minLength: 1
+                            secretKeys:
+                              description: The keys of that Secret, if they have other names.
+                              type: object
+                              properties:
+                                account:
+                                  description: The key to read instead of AZURE_STORAGE_ACCOUNT.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
+                                key:
+                                  description: The key to read instead of AZURE_STORAGE_KEY.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
                           required:
                             - container
                         gcs:
@@ -15461,6 +16021,14 @@ spec:
                               description: Name of a Secret in the same namespace, with credentials.json, the key of a service account.
                               type: string
                               minLength: 1
+                            secretKeys:
+                              description: The keys of that Secret, if they have other names.
+                              type: object
+                              properties:
+                                credentials:
+                                  description: The key to read instead of credentials.json.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
                           required:
                             - bucket
                         claim:
@@ -16479,6 +17047,7 @@ spec:
                   maxLength: 2048
                 secret:
                   description: Secret with the user's password. Changing the Secret changes the password in the database.
+                    Without it, a password is generated.
                   type: string
                   minLength: 1
                   maxLength: 2048
@@ -16501,7 +17070,7 @@ spec:
                       database:
                         type: string
                         maxLength: 63
-                        pattern: ^[a-z][a-z0-9_-]*$
+                        pattern: ^[A-Za-z][A-Za-z0-9_-]*$
                         description: Name of the database.
                       access:
                         type: string
@@ -16518,7 +17087,7 @@ spec:
                     first grant.
                   type: string
                   maxLength: 63
-                  pattern: ^[a-z][a-z0-9_-]*$
+                  pattern: ^[A-Za-z][A-Za-z0-9_-]*$
                 superuser:
                   description: Gives it all rights in the whole cluster.
                   type: boolean
@@ -16548,6 +17117,23 @@ spec:
                   description: Another user, whose databases and objects it shares. Either login can then run the migrations.
                   type: string
                   maxLength: 2048
+                createRoles:
+                  description: CREATEROLE. Before PostgreSQL 16, it can then gain the rights of every role that is no superuser.
+                  type: boolean
+                bypassRls:
+                  description: "BYPASSRLS: no row security policy applies to it."
+                  type: boolean
+                noLogin:
+                  description: "NOLOGIN: a role that only has members, or a suspended user. Its sessions end."
+                  type: boolean
+                noInherit:
+                  description: "NOINHERIT: it has the rights of its roles only after SET ROLE."
+                  type: boolean
+                validUntil:
+                  description: "VALID UNTIL: the time at which its password expires, e.g. 2030-01-01T00:00:00Z."
+                  type: string
+                  format: date-time
+                  maxLength: 2048
                 settings:
                   description: "Defaults for its sessions, e.g. {search_path: shop, statement_timeout: 30s}."
                   type: object
@@ -16576,6 +17162,13 @@ spec:
                         maxLength: 2048
                     required:
                       - privilege
+                generatedPrimaryKeys:
+                  description: Whether a table that it creates without a primary key gets an invisible one. Defaults to the
+                    setting sql_generate_invisible_primary_key of the cluster, which is on.
+                  type: string
+                  enum:
+                    - Enabled
+                    - Disabled
                 roles:
                   description: MongoDB's built-in roles, or roles that you have created.
                   maxItems: 50
@@ -16595,6 +17188,12 @@ spec:
                         maxLength: 2048
                     required:
                       - role
+                authSource:
+                  description: The database in which it logs in. Defaults to app. With any other than app or admin, it can have
+                    rights only on that database.
+                  type: string
+                  pattern: ^[\w-]{1,63}$
+                  maxLength: 2048
                 access:
                   type: string
                   enum:
@@ -16999,6 +17598,18 @@ spec:
                               description: Name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
                               type: string
                               minLength: 1
+                            secretKeys:
+                              description: The keys of that Secret, if they have other names.
+                              type: object
+                              properties:
+                                accessKeyId:
+                                  description: The key to read instead of AWS_ACCESS_KEY_ID.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
+                                secretAccessKey:
+                                  description: The key to read instead of AWS_SECRET_ACCESS_KEY.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
                           required:
                             - bucket
                         azure:
@@ -17020,6 +17631,18 @@ spec:
                               description: Name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
                               type: string
                               minLength: 1
+                            secretKeys:
+                              description: The keys of that Secret, if they have other names.
+                              type: object
+                              properties:
+                                account:
+                                  description: The key to read instead of AZURE_STORAGE_ACCOUNT.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
+                                key:
+                                  description: The key to read instead of AZURE_STORAGE_KEY.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
                           required:
                             - container
                         gcs:
@@ -17041,6 +17664,14 @@ spec:
                               description: Name of a Secret in the same namespace, with credentials.json, the key of a service account.
                               type: string
                               minLength: 1
+                            secretKeys:
+                              description: The keys of that Secret, if they have other names.
+                              type: object
+                              properties:
+                                credentials:
+                                  description: The key to read instead of credentials.json.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
                           required:
                             - bucket
                         claim:

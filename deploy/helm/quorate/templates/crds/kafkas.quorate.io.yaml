@@ -571,10 +571,11 @@ spec:
                       name:
                         type: string
                         maxLength: 63
-                        pattern: ^[a-z][a-z0-9_-]*$
+                        pattern: ^[A-Za-z][A-Za-z0-9_-]*$
                         description: User name.
                       secret:
                         description: Secret with the user's password. Changing the Secret changes the password in the database.
+                          Without it, a password is generated.
                         type: string
                         minLength: 1
                       secretKey:
@@ -585,6 +586,10 @@ spec:
                         description: Another tool, such as Vault, sets the password in the database. Quorate manages only the rights,
                           and the binding has no password.
                         type: boolean
+                      rotation:
+                        description: Any text, such as a date. Each new value generates a new password.
+                        type: string
+                        maxLength: 100
                       superuser:
                         description: Gives it all rights in the whole cluster.
                         type: boolean
@@ -712,6 +717,18 @@ spec:
                               description: Name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
                               type: string
                               minLength: 1
+                            secretKeys:
+                              description: The keys of that Secret, if they have other names.
+                              type: object
+                              properties:
+                                accessKeyId:
+                                  description: The key to read instead of AWS_ACCESS_KEY_ID.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
+                                secretAccessKey:
+                                  description: The key to read instead of AWS_SECRET_ACCESS_KEY.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
                           required:
                             - bucket
                         azure:
@@ -733,6 +750,18 @@ spec:
                               description: Name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
                               type: string
                               minLength: 1
+                            secretKeys:
+                              description: The keys of that Secret, if they have other names.
+                              type: object
+                              properties:
+                                account:
+                                  description: The key to read instead of AZURE_STORAGE_ACCOUNT.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
+                                key:
+                                  description: The key to read instead of AZURE_STORAGE_KEY.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
                           required:
                             - container
                         gcs:
@@ -754,6 +783,14 @@ spec:
                               description: Name of a Secret in the same namespace, with credentials.json, the key of a service account.
                               type: string
                               minLength: 1
+                            secretKeys:
+                              description: The keys of that Secret, if they have other names.
+                              type: object
+                              properties:
+                                credentials:
+                                  description: The key to read instead of credentials.json.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
                           required:
                             - bucket
                         claim:

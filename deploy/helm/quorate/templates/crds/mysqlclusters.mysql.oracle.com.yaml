@@ -159,6 +159,11 @@ spec:
                   description: Refuses to create MyISAM, ARCHIVE and BLACKHOLE tables, also temporary ones. Group Replication
                     takes no write to them.
                   type: boolean
+                convertToInnodb:
+                  description: Creates an InnoDB table, with a warning, where a statement asks for MyISAM, ARCHIVE or BLACKHOLE.
+                    It takes NO_ENGINE_SUBSTITUTION out of the default sql_mode. Group Replication takes no
+                    write to those other tables.
+                  type: boolean
                 sslSecret:
                   description: "Secret with the TLS certificate of all members: ca.crt, tls.crt and tls.key. Unlike tls, it
                     admits plaintext clients too."
@@ -236,10 +241,11 @@ spec:
                       name:
                         type: string
                         maxLength: 32
-                        pattern: ^[a-z][a-z0-9_-]*$
+                        pattern: ^[A-Za-z][A-Za-z0-9_-]*$
                         description: User name.
                       secret:
                         description: Secret with the user's password. Changing the Secret changes the password in the database.
+                          Without it, a password is generated.
                         type: string
                         minLength: 1
                       secretKey:
@@ -250,6 +256,10 @@ spec:
                         description: Another tool, such as Vault, sets the password in the database. Quorate manages only the rights,
                           and the binding has no password.
                         type: boolean
+                      rotation:
+                        description: Any text, such as a date. Each new value generates a new password.
+                        type: string
+                        maxLength: 100
                       grants:
                         description: Rights to all data of a database, including what is created later. A grant that is removed is
                           revoked.
@@ -260,7 +270,7 @@ spec:
                             database:
                               type: string
                               maxLength: 63
-                              pattern: ^[a-z][a-z0-9_-]*$
+                              pattern: ^[A-Za-z][A-Za-z0-9_-]*$
                               description: Name of the database.
                             access:
                               type: string
@@ -276,7 +286,7 @@ spec:
                           first grant.
                         type: string
                         maxLength: 63
-                        pattern: ^[a-z][a-z0-9_-]*$
+                        pattern: ^[A-Za-z][A-Za-z0-9_-]*$
                       superuser:
                         description: Gives it all rights in the whole cluster.
                         type: boolean
@@ -318,6 +328,13 @@ spec:
                               pattern: ^[\w-]{1,63}\*?$
                           required:
                             - privilege
+                      generatedPrimaryKeys:
+                        description: Whether a table that it creates without a primary key gets an invisible one. Defaults to the
+                          setting sql_generate_invisible_primary_key of the cluster, which is on.
+                        type: string
+                        enum:
+                          - Enabled
+                          - Disabled
                     required:
                       - name
                 tenants:
@@ -412,14 +429,14 @@ spec:
                       name:
                         type: string
                         maxLength: 63
-                        pattern: ^[a-z][a-z0-9_-]*$
+                        pattern: ^[A-Za-z][A-Za-z0-9_-]*$
                         description: Database name.
                       owner:
                         default: root
                         description: User with all privileges on the database.
                         type: string
                         maxLength: 63
-                        pattern: ^[a-z][a-z0-9_-]*$
+                        pattern: ^[A-Za-z][A-Za-z0-9_-]*$
                       characterSet:
                         description: Default character set of its new tables, e.g. utf8mb4.
                         type: string
@@ -435,6 +452,32 @@ spec:
                         items:
                           type: string
                           pattern: ^[^\0]+$
+                      initSqlFrom:
+                        description: More init SQL, from Secrets and ConfigMaps. It runs after initSql, in this order.
+                        maxItems: 20
+                        type: array
+                        items:
+                          type: object
+                          properties:
+                            secret:
+                              description: A Secret in this namespace.
+                              type: string
+                              minLength: 1
+                              maxLength: 253
+                            configMap:
+                              description: A ConfigMap in this namespace.
+                              type: string
+                              minLength: 1
+                              maxLength: 253
+                            key:
+                              type: string
+                              pattern: ^[\w.-]{1,253}$
+                              description: The key with the SQL.
+                          required:
+                            - key
+                      initSqlAsSuperuser:
+                        description: Runs the init SQL as the built-in superuser, and not as the database's owner.
+                        type: boolean
                     required:
                       - name
                 source:
@@ -502,6 +545,18 @@ spec:
                                   description: Name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
                                   type: string
                                   minLength: 1
+                                secretKeys:
+                                  description: The keys of that Secret, if they have other names.
+                                  type: object
+                                  properties:
+                                    accessKeyId:
+                                      description: The key to read instead of AWS_ACCESS_KEY_ID.
+                                      type: string
+                                      pattern: ^[\w.-]{1,253}$
+                                    secretAccessKey:
+                                      description: The key to read instead of AWS_SECRET_ACCESS_KEY.
+                                      type: string
+                                      pattern: ^[\w.-]{1,253}$
                               required:
                                 - bucket
                             azure:
@@ -523,6 +578,18 @@ spec:
                                   description: Name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
                                   type: string
                                   minLength: 1
+                                secretKeys:
+                                  description: The keys of that Secret, if they have other names.
+                                  type: object
+                                  properties:
+                                    account:
+                                      description: The key to read instead of AZURE_STORAGE_ACCOUNT.
+                                      type: string
+                                      pattern: ^[\w.-]{1,253}$
+                                    key:
+                                      description: The key to read instead of AZURE_STORAGE_KEY.
+                                      type: string
+                                      pattern: ^[\w.-]{1,253}$
                               required:
                                 - container
                             gcs:
@@ -544,6 +611,14 @@ spec:
                                   description: Name of a Secret in the same namespace, with credentials.json, the key of a service account.
                                   type: string
                                   minLength: 1
+                                secretKeys:
+                                  description: The keys of that Secret, if they have other names.
+                                  type: object
+                                  properties:
+                                    credentials:
+                                      description: The key to read instead of credentials.json.
+                                      type: string
+                                      pattern: ^[\w.-]{1,253}$
                               required:
                                 - bucket
                             claim:
@@ -675,6 +750,18 @@ spec:
                               description: Name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
                               type: string
                               minLength: 1
+                            secretKeys:
+                              description: The keys of that Secret, if they have other names.
+                              type: object
+                              properties:
+                                accessKeyId:
+                                  description: The key to read instead of AWS_ACCESS_KEY_ID.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
+                                secretAccessKey:
+                                  description: The key to read instead of AWS_SECRET_ACCESS_KEY.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
                           required:
                             - bucket
                         azure:
@@ -696,6 +783,18 @@ spec:
                               description: Name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
                               type: string
                               minLength: 1
+                            secretKeys:
+                              description: The keys of that Secret, if they have other names.
+                              type: object
+                              properties:
+                                account:
+                                  description: The key to read instead of AZURE_STORAGE_ACCOUNT.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
+                                key:
+                                  description: The key to read instead of AZURE_STORAGE_KEY.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
                           required:
                             - container
                         gcs:
@@ -717,6 +816,14 @@ spec:
                               description: Name of a Secret in the same namespace, with credentials.json, the key of a service account.
                               type: string
                               minLength: 1
+                            secretKeys:
+                              description: The keys of that Secret, if they have other names.
+                              type: object
+                              properties:
+                                credentials:
+                                  description: The key to read instead of credentials.json.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
                           required:
                             - bucket
                         claim:

@@ -84,6 +84,7 @@ spec:
                   maxLength: 2048
                 secret:
                   description: Secret with the user's password. Changing the Secret changes the password in the database.
+                    Without it, a password is generated.
                   type: string
                   minLength: 1
                   maxLength: 2048
@@ -106,7 +107,7 @@ spec:
                       database:
                         type: string
                         maxLength: 63
-                        pattern: ^[a-z][a-z0-9_-]*$
+                        pattern: ^[A-Za-z][A-Za-z0-9_-]*$
                         description: Name of the database.
                       access:
                         type: string
@@ -123,7 +124,7 @@ spec:
                     first grant.
                   type: string
                   maxLength: 63
-                  pattern: ^[a-z][a-z0-9_-]*$
+                  pattern: ^[A-Za-z][A-Za-z0-9_-]*$
                 superuser:
                   description: Gives it all rights in the whole cluster.
                   type: boolean
@@ -153,6 +154,23 @@ spec:
                   description: Another user, whose databases and objects it shares. Either login can then run the migrations.
                   type: string
                   maxLength: 2048
+                createRoles:
+                  description: CREATEROLE. Before PostgreSQL 16, it can then gain the rights of every role that is no superuser.
+                  type: boolean
+                bypassRls:
+                  description: "BYPASSRLS: no row security policy applies to it."
+                  type: boolean
+                noLogin:
+                  description: "NOLOGIN: a role that only has members, or a suspended user. Its sessions end."
+                  type: boolean
+                noInherit:
+                  description: "NOINHERIT: it has the rights of its roles only after SET ROLE."
+                  type: boolean
+                validUntil:
+                  description: "VALID UNTIL: the time at which its password expires, e.g. 2030-01-01T00:00:00Z."
+                  type: string
+                  format: date-time
+                  maxLength: 2048
                 settings:
                   description: "Defaults for its sessions, e.g. {search_path: shop, statement_timeout: 30s}."
                   type: object
@@ -181,6 +199,13 @@ spec:
                         maxLength: 2048
                     required:
                       - privilege
+                generatedPrimaryKeys:
+                  description: Whether a table that it creates without a primary key gets an invisible one. Defaults to the
+                    setting sql_generate_invisible_primary_key of the cluster, which is on.
+                  type: string
+                  enum:
+                    - Enabled
+                    - Disabled
                 roles:
                   description: MongoDB's built-in roles, or roles that you have created.
                   maxItems: 50
@@ -200,6 +225,12 @@ spec:
                         maxLength: 2048
                     required:
                       - role
+                authSource:
+                  description: The database in which it logs in. Defaults to app. With any other than app or admin, it can have
+                    rights only on that database.
+                  type: string
+                  pattern: ^[\w-]{1,63}$
+                  maxLength: 2048
                 access:
                   type: string
                   enum:

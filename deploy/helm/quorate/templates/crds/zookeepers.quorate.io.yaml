@@ -191,6 +191,18 @@ spec:
                               description: Name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
                               type: string
                               minLength: 1
+                            secretKeys:
+                              description: The keys of that Secret, if they have other names.
+                              type: object
+                              properties:
+                                accessKeyId:
+                                  description: The key to read instead of AWS_ACCESS_KEY_ID.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
+                                secretAccessKey:
+                                  description: The key to read instead of AWS_SECRET_ACCESS_KEY.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
                           required:
                             - bucket
                         azure:
@@ -212,6 +224,18 @@ spec:
                               description: Name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
                               type: string
                               minLength: 1
+                            secretKeys:
+                              description: The keys of that Secret, if they have other names.
+                              type: object
+                              properties:
+                                account:
+                                  description: The key to read instead of AZURE_STORAGE_ACCOUNT.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
+                                key:
+                                  description: The key to read instead of AZURE_STORAGE_KEY.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
                           required:
                             - container
                         gcs:
@@ -233,6 +257,14 @@ spec:
                               description: Name of a Secret in the same namespace, with credentials.json, the key of a service account.
                               type: string
                               minLength: 1
+                            secretKeys:
+                              description: The keys of that Secret, if they have other names.
+                              type: object
+                              properties:
+                                credentials:
+                                  description: The key to read instead of credentials.json.
+                                  type: string
+                                  pattern: ^[\w.-]{1,253}$
                           required:
                             - bucket
                         claim:
