@@ -66,6 +66,8 @@ export interface PartTarget<Plan = unknown> {
 export interface PartSource<Plan> {
   /** The disk space that the copy takes on each member, with its log. */
   bytes: number;
+  /** The server refuses a part of the load while it has less free space than this. */
+  reservedBytes?: number;
   /**
    * The code in the part that would run with more rights than the tenant has, and that the running database does not have now.
    * Empty without a tenant.

@@ -13,6 +13,7 @@ import type {
   PartSource,
   PartTarget,
 } from '../../libs/reconciler/partial.ts';
+import { lackOfRoom } from './partial-room.ts';
 
 /**
  * The tasks of a partial restore. A pod can end at any moment, so each task begins by reading the journal in the cluster, and goes on
@@ -41,9 +42,6 @@ export interface Restoring {
   show(activity: string): void;
   signal: AbortSignal;
 }
-
-/** A copy may fill this share of a volume. Applications write meanwhile. */
-const fullShare = 0.9;
 
 /** A connection to a primary that has lost power would hang for many minutes. */
 const watchdog = { everyMs: 2000, failures: 3 };
@@ -177,18 +175,11 @@ async function stage(restoring: Restoring, journal: Journal, earlier: Entry | un
   await journal.note({ stage: 'compared', plan, outcome: { name: destination.name, checked, notes } });
 }
 
-async function assertRoom(
-  { job: { volume }, target }: Restoring,
-  { bytes }: PartSource<unknown>,
-): Promise<void> {
-  const { usedBytes = 0, capacityBytes = volume?.bytes } = (await target.volume()) ?? {};
-  if (!capacityBytes) return;
-  const free = Math.max(0, fullShare * Math.max(capacityBytes, volume?.maxBytes ?? 0) - usedBytes);
-  if (bytes > free)
-    throw refusal(
-      `the copy needs about ${sizeText(bytes)} on each member, and ${sizeText(free)} are left until the volume is ${100 * fullShare} % full: ` +
-        "raise the cluster's storage.size or storage.max",
-    );
+async function assertRoom({ job, target }: Restoring, source: PartSource<unknown>): Promise<void> {
+  const { usedBytes = 0, capacityBytes = job.volume?.bytes } = (await target.volume()) ?? {};
+  const problem =
+    capacityBytes && lackOfRoom({ usedBytes, capacityBytes, maxBytes: job.volume?.maxBytes }, source);
+  if (problem) throw refusal(problem);
 }
 
 /** `during` is the stage in which applications may see a change, and `before` the one to return to if they have seen none. */

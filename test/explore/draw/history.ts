@@ -189,11 +189,13 @@ function drawRound(drawing: Drawing): Step[] {
 /** A tenant restores its table, while something else happens in one phase of that. */
 function drawTableRestore(drawing: Drawing, edits: Edit[]): Step[] {
   const { random } = drawing;
+  // On a smaller volume, the restore is rightly refused.
+  const roomy = edits.filter(({ spec }) => Object(spec['storage']).size === undefined);
   const meanwhile = choose<() => Step[]>(random, [
     [3, () => drawFault(drawing)],
     [2, () => [{ do: 'kill-restore-pod' }]],
     [1, () => [{ do: 'switchover', member: 'follower' }]],
-    [1, () => [{ do: 'edit', spec: random.pick(edits).spec }]],
+    [roomy.length > 0 && 1, () => [{ do: 'edit', spec: random.pick(roomy).spec }]],
     [1, () => [{ do: 'backup' }, { do: 'change-schema', name: String(random.below(1e6)) }]],
     [1, () => [{ do: 'quorate', command: 'drops KEY' }]],
   ]);

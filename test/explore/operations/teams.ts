@@ -267,6 +267,9 @@ export const teamOperations: Record<string, Operation> = {
         maxDatabases: 1,
         maxRestores: 1,
       }));
+      // MongoDB builds no index with less than 500 MB free, and its journal and oplog take as much.
+      if (cluster.engine.name === 'mongodb' && Object(run.spec.current()['storage']).size === '1Gi')
+        await run.spec.keep({ storage: { size: '2Gi' } });
       await run.spec.add({ tenants }, false);
       const [shop, blog] = [await addTeam(run, 'shop'), await addTeam(run, 'blog')];
       if (!shop || !blog) return run.giveUp("a tenant's User or Database is not Ready");

@@ -53,14 +53,16 @@ export async function openSource(loading: Loading): Promise<PartSource<MongoPlan
           : destination.name,
     ]),
   );
-  let bytes = 0;
+  let [bytes, buildsIndexes] = [0, false];
   for (const { name } of copied) {
-    const { storageSize, totalIndexSize } = await source.db(database).command({ collStats: name });
+    const { storageSize, totalIndexSize, nindexes } = await source.db(database).command({ collStats: name });
     bytes += Number(storageSize) + Number(totalIndexSize);
+    buildsIndexes ||= Number(nindexes) > 1;
   }
   return {
     // The oplog has every document too, for a while.
     bytes: 2 * bytes,
+    reservedBytes: buildsIndexes ? await indexBuildReserve(target) : 0,
     gainedRights: [],
     async load(progress) {
       let doneBytes = 0;
@@ -92,6 +94,12 @@ export async function openSource(loading: Loading): Promise<PartSource<MongoPlan
       };
     },
   };
+}
+
+/** From version 7.1 on, MongoDB builds no index with less free disk space than this, 500 MB by default. */
+async function indexBuildReserve(client: MongoClient): Promise<number> {
+  const { indexBuildMinAvailableDiskSpaceMB = 0 } = await client.db('admin').command({ getParameter: '*' });
+  return Number(indexBuildMinAvailableDiskSpaceMB) * 1024 * 1024;
 }
 
 /** A view finds its collection by name, so one that still exists reads the restored collection. */
