@@ -1,12 +1,10 @@
 import { sizeText } from '../../libs/members/backup/size.ts';
+import { fillingShare } from '../../libs/members/facts/volume-use.ts';
 
 /** Whether the copy of a database or table fits on a member's data volume. Pure. */
 
 /** A copy may fill this share of a volume. Applications write meanwhile. */
 const fullShare = 0.9;
-
-/** With `storage.max`, a volume grows once it is this full. */
-const growsAtShare = 0.8;
 
 interface Volume {
   usedBytes: number;
@@ -26,7 +24,7 @@ export function lackOfRoom(
   // A volume that grows is at its fullest just before that.
   const fullest = Math.min(
     usedBytes + bytes,
-    maxBytes > capacityBytes ? growsAtShare * capacityBytes : Infinity,
+    maxBytes > capacityBytes ? fillingShare * capacityBytes : Infinity,
   );
   if (capacityBytes - fullest >= reservedBytes) return undefined;
   return `${needs}, and the server builds indexes only while ${sizeText(reservedBytes)} more are free: raise the cluster's storage.size`;
