@@ -143,7 +143,12 @@ async function dumpOf(run: Run, name: string, table: string): Promise<string> {
   const { engine, place } = run.cluster;
   const script = workloadOf(run).dump(teamsOf(run).bindings.shop, name, table);
   const member = run.cluster.member()?.metadata.name ?? '';
-  return (await place.kubectl.run('exec', member, '-c', engine.name, '--', 'sh', '-c', script)).trim();
+  const sum = (await place.kubectl.run('exec', member, '-c', engine.name, '--', 'sh', '-c', script)).trim();
+  // Two dumps that have failed alike would be equal.
+  const [, bytes] = sum.split(' ');
+  if (!(Number(bytes) > 100_000))
+    found(run, 'restore-differs', `the dump of ${name}.${table} has only ${bytes} bytes`);
+  return sum;
 }
 
 const asShop = (run: Run, line: string, mayRefuse = false): ReturnType<Run['command']> =>

@@ -19,7 +19,7 @@ export interface TeamWorkload {
 
 /** The pipeline's exit code would be that of its last command. */
 const summed = (dump: string, rows: string): string =>
-  `{ ${dump} || echo "INSERT failed $$"; } | ${rows} | sort | cksum`;
+  `{ ${dump} || echo "INSERT failed $$"; } | ${rows} | cksum`;
 
 const sqlSchema = (id: string, text: string): string[] => [
   'CREATE TABLE customers (id int PRIMARY KEY)',
@@ -55,7 +55,7 @@ export const teamWorkloads: Record<string, TeamWorkload> = {
       FROM generate_series(${batch * 1000}, ${batch * 1000 + 999}) AS n`,
     drop: ['DROP TABLE invoices CASCADE'],
     dump: (_binding, database, table) =>
-      `PATH="$(printf %s: /usr/lib/postgresql/*/bin)$PATH"; ${summed(`pg_dump --data-only --table=${table} ${database}`, "grep -E '^([0-9]|INSERT)'")}`,
+      `PATH="$(printf %s: /usr/lib/postgresql/*/bin)$PATH"; ${summed(`pg_dump --data-only --table=${table} ${database}`, "grep -E '^([0-9]|INSERT)' | sort")}`,
   },
   mysql: {
     ...sql,
@@ -68,7 +68,7 @@ export const teamWorkloads: Record<string, TeamWorkload> = {
     dump: (_binding, database, table) =>
       summed(
         `mysqldump --defaults-file=/data/client.cnf --single-transaction --set-gtid-purged=OFF --no-create-info --skip-extended-insert --column-statistics=0 ${database} ${table}`,
-        "sed -n 's/^INSERT INTO [^ ]* //p; /^INSERT failed/p'",
+        "sed -n 's/^INSERT INTO [^ ]* //p; /^INSERT failed/p' | sort",
       ),
   },
   mongodb: {
@@ -93,8 +93,9 @@ export const teamWorkloads: Record<string, TeamWorkload> = {
     remove: (table) => commands(table ? { drop: table } : { dropDatabase: 1 }),
     dump: ({ host, username, password = '', 'ca.crt': ca }, database, table) =>
       summed(
-        `mongodump --quiet --host=${host} ${ca ? '--ssl --tlsInsecure' : ''} --username=${username} --password='${password}' --authenticationDatabase=app --db=${database} --collection=${table} --out=-`,
-        'bsondump --quiet',
+        `mongodump --quiet --host=${host} ${ca ? '--ssl --tlsInsecure' : ''} --username=${username} --password='${password}' --authenticationDatabase=app --db=${database} --collection=${table} --query='{"_id":{"$gte":0}}' --out=-`,
+        // The query reads the documents in the order of the index on _id.
+        'cat',
       ),
   },
 };
