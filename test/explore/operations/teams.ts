@@ -143,7 +143,12 @@ async function dumpOf(run: Run, name: string, table: string): Promise<string> {
   const { engine, place } = run.cluster;
   const script = workloadOf(run).dump(teamsOf(run).bindings.shop, name, table);
   const member = run.cluster.member()?.metadata.name ?? '';
-  return (await place.kubectl.run('exec', member, '-c', engine.name, '--', 'sh', '-c', script)).trim();
+  const sum = (await place.kubectl.run('exec', member, '-c', engine.name, '--', 'sh', '-c', script)).trim();
+  // Two dumps that have failed alike would be equal.
+  const [, bytes] = sum.split(' ');
+  if (!(Number(bytes) > 100_000))
+    found(run, 'restore-differs', `the dump of ${name}.${table} has only ${bytes} bytes`);
+  return sum;
 }
 
 const asShop = (run: Run, line: string, mayRefuse = false): ReturnType<Run['command']> =>
@@ -267,6 +272,9 @@ export const teamOperations: Record<string, Operation> = {
         maxDatabases: 1,
         maxRestores: 1,
       }));
+      // MongoDB builds no index with less than 500 MB free, and its journal and oplog take as much.
+      if (cluster.engine.name === 'mongodb' && Object(run.spec.current()['storage']).size === '1Gi')
+        await run.spec.keep({ storage: { size: '2Gi' } });
       await run.spec.add({ tenants }, false);
       const [shop, blog] = [await addTeam(run, 'shop'), await addTeam(run, 'blog')];
       if (!shop || !blog) return run.giveUp("a tenant's User or Database is not Ready");
