@@ -47,8 +47,10 @@ function nextAuthMode(world: World, present: (AuthMode | undefined)[]): AuthMode
   if (wanted && !template.tls.members.isOnly) return 'everybody';
   // A new cluster has no clients to wait for. If a member has the final mode, step 3 has begun.
   if (!notes?.formed || present.includes(wanted)) return present.includes(opposite) ? 'everybody' : wanted;
-  // With no pods, the Service shows whether clients could still use the old port.
-  const isOldPortExposed = services.some(({ shape }) => shape.includes(`:${portBefore(spec)}>`));
+  // With no pods, the Service shows whether clients could still use the old port. Its name counts, because the port for client
+  // certificates has the same number, and so may a listener's.
+  const oldPort = new RegExp(`\\b(tls|before):${portBefore(spec)}>`);
+  const isOldPortExposed = services.some(({ shape }) => oldPort.test(shape));
   if (present.length === 0) return isOldPortExposed ? 'everybody' : wanted;
   // `isKnown`: applications have had time to read the new connection details. If both authentication and TLS are being disabled,
   // the restart for TLS covers this change.

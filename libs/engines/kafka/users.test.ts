@@ -139,6 +139,19 @@ for (const members of [1, 3])
     assert.deepEqual(simulator.violations, []);
   });
 
+test('the port for client certificates does not let anonymous clients in when all pods are lost', async () => {
+  const { node, pods, settle, until } = scenarioOf({
+    tls: {},
+    users: [{ ...shop, clientCertificate: true }],
+  });
+  await settle();
+  for (const pod of pods()) node.kube.remove(resourceTypes.pod, pod);
+  await until('they are back', ({ reason }) => {
+    assert.doesNotMatch(JSON.stringify(pods()), /User:ANONYMOUS/);
+    return reason === 'Healthy';
+  });
+});
+
 test('no member restarts to enable users if its peers would reject the certificate subject', async () => {
   const { node, edit, pass, pods, settle, secret } = scenarioOf({ members: 3, tls: {} });
   await settle();
