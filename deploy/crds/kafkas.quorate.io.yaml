@@ -387,6 +387,123 @@ spec:
                   required:
                     - type
                     - host
+                listeners:
+                  maxItems: 10
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      name:
+                        type: string
+                        pattern: ^[a-z0-9]{1,11}$
+                        description: Clients bootstrap from the Service <name>-<this name>-bootstrap.
+                      port:
+                        type: integer
+                        minimum: 1024
+                        maximum: 65535
+                        description: The port of its Services.
+                        format: int32
+                      type:
+                        default: Internal
+                        description: With NodePort or LoadBalancer, each broker also gets a Service of that type.
+                        type: string
+                        enum:
+                          - Internal
+                          - NodePort
+                          - LoadBalancer
+                      tls:
+                        type: boolean
+                        description: Whether connections are encrypted. Requires spec.tls.
+                      authentication:
+                        type: string
+                        enum:
+                          - none
+                          - scram-sha-512
+                          - tls
+                        description: "How clients log in: not at all, with a password, or with a client certificate."
+                      host:
+                        description: Required with NodePort and LoadBalancer. With NodePort, a name or address of the nodes. With
+                          LoadBalancer, the bootstrap name, and each broker gets a subdomain of it.
+                        type: string
+                        maxLength: 200
+                        pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                      nodePort:
+                        description: "With NodePort: the node port of the bootstrap Service. If unset, Kubernetes chooses one."
+                        type: integer
+                        minimum: 1
+                        maximum: 65535
+                        format: int32
+                      brokers:
+                        description: Fixed external addresses. Each broker takes one, and a replacement takes that of its predecessor.
+                        maxItems: 50
+                        type: array
+                        items:
+                          type: object
+                          properties:
+                            nodePort:
+                              description: "With NodePort: the node port. If unset, Kubernetes chooses one."
+                              type: integer
+                              minimum: 1
+                              maximum: 65535
+                              format: int32
+                            advertisedHost:
+                              description: The host that the broker advertises, in place of the default.
+                              type: string
+                              maxLength: 200
+                              pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                            advertisedPort:
+                              description: The port that the broker advertises, e.g. behind a NAT.
+                              type: integer
+                              minimum: 1
+                              maximum: 65535
+                              format: int32
+                      annotations:
+                        description: "With NodePort or LoadBalancer: annotations for its Services."
+                        type: object
+                        additionalProperties:
+                          type: string
+                      clients:
+                        description: Who may reach it, as "from" in a NetworkPolicy. Requires spec.networkPolicy, and defaults to its
+                          clients.
+                        type: array
+                        items:
+                          type: object
+                          properties: {}
+                          x-kubernetes-preserve-unknown-fields: true
+                    required:
+                      - name
+                      - port
+                      - tls
+                      - authentication
+                  description: Listeners in addition to those of spec.tls, spec.users and spec.externalAccess.
+                anonymous:
+                  type: object
+                  properties:
+                    reads:
+                      description: Topics that the user can read. "shop*" matches all names that start with "shop".
+                      type: array
+                      items:
+                        type: string
+                        pattern: ^(\*|[A-Za-z0-9._-]{1,249}\*?)$
+                    writes:
+                      description: Topics that the user can write to and create. "shop*" matches all names that start with "shop".
+                      type: array
+                      items:
+                        type: string
+                        pattern: ^(\*|[A-Za-z0-9._-]{1,249}\*?)$
+                    manageTopics:
+                      description: Lets it create, change and delete the topics of "writes", as Kafka Streams and Kafka Connect do.
+                      type: boolean
+                    monitoring:
+                      description: Lets it read the statistics and the sessions of the whole cluster.
+                      type: boolean
+                    groups:
+                      description: Their consumer groups and transactional IDs. Defaults to none.
+                      type: array
+                      items:
+                        type: string
+                        pattern: ^(\*|[A-Za-z0-9._-]{1,249}\*?)$
+                  description: 'With spec.users: the rights of the clients of all listeners that have "authentication: none".'
                 topics:
                   type: array
                   items:

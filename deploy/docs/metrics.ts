@@ -1,4 +1,5 @@
 import type { Bus } from '../../libs/bus/bus.ts';
+import { engines } from '../../libs/engines/index.ts';
 import type { Health } from '../../libs/service/health.ts';
 import { createMetrics, reportKubes } from '../../libs/service/metrics.ts';
 import { countingKubes } from '../../services/observer/metrics.ts';
@@ -6,6 +7,7 @@ import { backupMetrics } from '../../services/watcher/backup-metrics.ts';
 import { fleetMetrics } from '../../services/watcher/fleet-metrics.ts';
 import { changeLag, observedBus } from '../../services/watcher/metrics.ts';
 import { workerMetrics } from '../../services/worker/metrics.ts';
+import { sampledMetrics } from '../../services/worker/sampling.ts';
 import { usageMetrics } from '../../services/worker/usage.ts';
 import { code, page, table } from './markdown.ts';
 
@@ -16,7 +18,11 @@ const bus = {} as Bus;
 
 const services: Record<string, ((registry: Registry) => unknown)[]> = {
   watcher: [(registry) => observedBus(bus, registry, {} as Health), changeLag, backupMetrics, fleetMetrics],
-  worker: [(registry) => workerMetrics(registry, bus), usageMetrics],
+  worker: [
+    (registry) => workerMetrics(registry, bus),
+    usageMetrics,
+    (registry) => sampledMetrics(registry, engines),
+  ],
   observer: [(registry) => countingKubes(registry, bus)],
 };
 

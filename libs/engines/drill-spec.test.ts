@@ -19,3 +19,10 @@ for (const name of allSimulated)
 
 test('the drill of a Redis Cluster drops the settings that one shard refuses', () =>
   assertForms('redis', { config: { 'min-replicas-to-write': 1 } }));
+
+test("a restored Kafka takes neither its source's listeners nor the rights of anonymous clients", () => {
+  const restore = restoreSpec.parse({ backup: 'b', cluster: { name: 'copy' } });
+  const source = { tls: {}, users: [], listeners: [{ name: 'nodes', nodePort: 32_000 }], anonymous: {} };
+  const spec = copySpec(restore, source, simulated('kafka').engine.copying ?? assert.fail());
+  assert.deepEqual(JSON.parse(JSON.stringify(spec)), { tls: {}, users: [] });
+});

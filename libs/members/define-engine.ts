@@ -35,7 +35,7 @@ export interface Observing<Open, MemberStatus> {
 }
 
 export interface EngineDefinition<Spec, MemberStatus, Open, All extends Facts<MemberStatus>>
-  extends Pick<Engine, 'copying' | 'example' | 'shell' | 'commandFields' | 'related'> {
+  extends Pick<Engine, 'copying' | 'example' | 'shell' | 'commandFields' | 'related' | 'sampling'> {
   planner: MembersPlanner<Spec, MemberStatus>;
   rules: Rules<Spec, MemberStatus>;
   /** Without it, members are not queried, and pod readiness is all that is known of them. */
@@ -165,6 +165,7 @@ function assemble<Spec, MemberStatus, Open, All extends Facts<MemberStatus>>(
     ...(shell && { shell }),
     ...(commandFields && { commandFields }),
     ...(related && { related }),
+    ...(definition.sampling && { sampling: definition.sampling }),
     owned: [resourceTypes.pod, resourceTypes.claim, resourceTypes.service, resourceTypes.budget],
     observe: observeAll,
     look: {

@@ -7,8 +7,11 @@ import { logVolume } from './spec/volumes.ts';
 import { pvcOf, type World } from './world.ts';
 
 /** One member's template, with its group's overrides and its external address once known. Pure. */
-export const templateFor = (world: World, number: number): Template =>
-  withAddress({ ...world, template: withLeavingLog(world, number, withGroup(world, number)) }, number);
+export function templateFor(world: World, number: number): Template {
+  const ofGroup = withLeavingLog(world, number, withGroup(world, number));
+  const template = withAddress({ ...world, template: ofGroup }, number);
+  return world.rules.extraEndpoints?.templateFor(world, number, template) ?? template;
+}
 
 /** A member keeps its log volume until it has moved the log back. So does one that restores a snapshot of such a volume. */
 function withLeavingLog(world: World, number: number, template: Template): Template {

@@ -9,6 +9,7 @@ import type { InertRules } from './inert/parts.ts';
 import type { Inert } from './inert/spec.ts';
 import type { MetricsSource } from './monitoring/source.ts';
 import type { Cluster, ClusterName } from './names.ts';
+import type { ExtraEndpoints } from './network/extra-endpoints.ts';
 import type { PvcSpec } from './objects/made-with.ts';
 import type { VersionCheck } from './objects/version-check.ts';
 import type { SourceTask } from './source/pod.ts';
@@ -141,6 +142,8 @@ export interface Rules<Spec = any, MemberStatus = any, Start = any> {
   copiesSource?: true;
   /** Its runbook gives running members their external addresses, so a new one restarts none. */
   advertisesOnline?: true;
+  /** Further ports and Services for clients, which the engine manages. Name their field in `podFields`. */
+  extraEndpoints?: ExtraEndpoints;
   /** What a copy of this database must not do by itself. */
   inert?: InertRules;
   /** Additions to the binding Secrets. */
@@ -268,6 +271,8 @@ export interface Template {
   externalAddress?: string;
   /** Other inputs of the pod, by their path in the spec. */
   settings?: Record<string, unknown>;
+  /** Those paths whose value is not known yet, so that no pod is restarted for them. */
+  awaitedSettings?: string[];
   /** Spec paths, for messages. */
   paths: { version: string; image: string; variables: string; claim: string; certificates?: string };
 }

@@ -25,6 +25,8 @@ export interface BackupDriver {
   smallest: object;
   /** A regular expression for the settings of `spec.config` that only a larger cluster accepts. */
   smallestRefuses?: string;
+  /** The spec fields that a restored copy does not take from its source, because they would claim its addresses or clients. */
+  notCopied?: string[];
   /** Each member restores the whole backup. Except for tar archives, its volume needs space for the files and the data. */
   isUnpacked?: true;
   /** What a restore into a cluster of this spec cannot keep. */

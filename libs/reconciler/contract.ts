@@ -8,6 +8,7 @@ import type { Blocked } from './blocked.ts';
 import type { Example } from './example.ts';
 import type { Vitals } from './health.ts';
 import type { Behind } from './lag.ts';
+import type { Sampling } from './sampling.ts';
 import type { Shell } from './shell.ts';
 import type { StepDeclarations } from './step.ts';
 import type { OnTrace } from './trace.ts';
@@ -67,6 +68,8 @@ export interface Engine<Spec = unknown, Facts = unknown> {
   margin?(facts: Facts): FaultTolerance | undefined;
   /** With it, the status gets the fields of health.ts and failovers.ts, and the cluster has all fleet metrics. */
   vitals?(facts: Facts): Vitals;
+  /** Metrics that the worker reads from the database, apart from the reconciles. */
+  sampling?: Sampling;
   /**
    * An isolated simulation of the observed cluster, for forecasts. `undefined` if something could not be read. Nothing
    * external happens in it: a stuck or unreachable member stays so until a step repairs it.

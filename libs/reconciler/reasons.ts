@@ -5,6 +5,7 @@
 export const sharedReasons = {
   'Healthy states': {
     ClientsRestricted: 'Clients need no password, but the NetworkPolicy names who may connect.',
+    ListenerOpen: 'A listener admits any client without a login, with the rights that the spec gives those.',
     LoginRequired: 'Clients must authenticate.',
     NoPassword: 'Any pod can read and delete all data.',
     PasswordPending: 'The spec has a password that some members may not require yet.',
@@ -177,6 +178,8 @@ export const sharedReasons = {
       'A member that is down gets the corrected spec first. On a Restore, an outdated pod is deleted.',
     EndOfLife: 'The version gets no more security fixes.',
     GoingBack: 'A major upgrade is being rolled back to the old PVCs.',
+    ListenerPending:
+      'A listener waits for its Services, its node ports, its certificate, or for ACLs to be enforced.',
     PodsOlder: 'Some pods do not match the spec yet. The message names the fields.',
     Renewing: 'A rolling update is in progress.',
     Rolling: 'A rolling update is in progress.',

@@ -36,8 +36,11 @@ export interface StepDeclaration {
   effect: Effect | 'none';
   /** Whether it is the one disruptive step that a plan may have, see `Step.disruptive`. With `asPlanned`, each plan says so. */
   disrupts: 'always' | 'never' | 'asPlanned';
-  /** What the summary of a plan must say of it. `restartsServer`: inside its container. `isFinal`: no later edit takes it back. */
-  consequence?: 'restartsServer' | 'movesData' | 'deletesData' | 'isFinal';
+  /**
+   * What the summary of a plan must say of it. `restartsServer`: inside its container. `isFinal`: no later edit takes it back.
+   * `interruptsClients`: those of the Service that is its subject.
+   */
+  consequence?: 'restartsServer' | 'movesData' | 'deletesData' | 'isFinal' | 'interruptsClients';
   /** One sentence for a person, in the database's own words. The reference of Events lists it. */
   does: string;
 }

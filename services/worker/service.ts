@@ -23,6 +23,7 @@ import { findOwnImage } from './own-image.ts';
 import { pollHandler, reconcile } from './reconcile.ts';
 import { reporter } from './report.ts';
 import { resync } from './resync.ts';
+import { sampleDatabases, sampledMetrics } from './sampling.ts';
 import type { workerSettings } from './settings.ts';
 import { sampleUsage, usageMetrics } from './usage.ts';
 
@@ -53,6 +54,11 @@ export function workerService(engines: Engine[], term?: Term): Service<typeof wo
       everyMs: config.QUORATE_CHANNEL === mainChannel ? config.QUORATE_USAGE_MS : 0,
       mayExec: config.QUORATE_USAGE_EXEC === 'true',
       latest: usageMetrics(metrics),
+    };
+    const sampling = {
+      // As with usage, the main release reads the clusters of all channels.
+      everyMs: config.QUORATE_CHANNEL === mainChannel ? config.QUORATE_SAMPLE_MS : 0,
+      samples: sampledMetrics(metrics, engines),
     };
     const digestKey = digestKeyOf(config);
     const access = redisAccess(config);
@@ -136,6 +142,8 @@ export function workerService(engines: Engine[], term?: Term): Service<typeof wo
         }),
         usage.everyMs > 0 &&
           sampleUsage({ kube, engines, bus, tasks, ...usage, log: kubeLog, signal: kubeSignal }),
+        sampling.everyMs > 0 &&
+          sampleDatabases({ kube, engines, tasks, ...sampling, log: kubeLog, signal: kubeSignal }),
       ]);
     }
 

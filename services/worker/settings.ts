@@ -142,6 +142,15 @@ export const workerSettings = settings.extend({
     .enum(['true', 'false'])
     .default('false')
     .describe('Runs `du` in members to measure PVC usage. Requires the RBAC permission `pods/exec`.'),
+  QUORATE_SAMPLE_MS: z.coerce
+    .number()
+    .int()
+    .max(3_600_000)
+    .refine((everyMs) => everyMs === 0 || everyMs >= 1000, 'use 0, or at least 1000')
+    .default(60_000)
+    .describe(
+      "Interval for reading Kafka's consumer lag while the metrics are scraped, in milliseconds. 0 disables it.",
+    ),
   QUORATE_POLL_MS: z.coerce
     .number()
     .int()

@@ -42,6 +42,15 @@ const scraped = (engine: string, values: Series): Series =>
     ]),
   );
 
+/** As two workers report it. */
+const consumerLag = (values: string | number): Series =>
+  Object.fromEntries(
+    ['a', 'b'].map((pod) => [
+      `quorate_kafka_consumer_lag{${whose.replace('postgres', 'kafka')},pod="${pod}",group="mail",topic="orders"}`,
+      values,
+    ]),
+  );
+
 const volume = (percent: number): Series => ({
   ...ofMember('member_volume_used_bytes', percent),
   ...ofMember('member_volume_capacity_bytes', 100),
@@ -189,6 +198,10 @@ const cases: [what: string, series: Series, firing: string[], services?: Series]
     }),
     ['QuorateKafkaPartitionsUnwritable'],
   ],
+  ['a consumer that falls behind', consumerLag('2000+500x60'), ['QuorateKafkaConsumerLagging']],
+  ['a consumer that has stopped', consumerLag(5000), ['QuorateKafkaConsumerLagging']],
+  ['a consumer that works off a backlog', consumerLag('900000-1000x60'), []],
+  ['a consumer that keeps up', consumerLag(200), []],
 ];
 
 test('each alert fires in its fault, once for all watchers, and in no other case', async (t) => {

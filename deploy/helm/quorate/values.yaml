@@ -336,7 +336,7 @@ policies:
   requireAuthentication: false
   # Refuses `spec.hostNetwork`.
   forbidHostNetwork: false
-  # Refuses `spec.externalAccess`.
+  # Refuses `spec.externalAccess`, and Kafka's external listeners.
   forbidExternalAccess: false
   # Refuses a ClusterIssuer in `spec.tls.issuerRef`.
   forbidClusterIssuers: false

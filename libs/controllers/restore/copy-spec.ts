@@ -17,11 +17,12 @@ type Smallest = Pick<BackupDriver, 'smallest' | 'smallestRefuses'>;
 export const copySpec = (
   { drill, cluster }: RestoreSpec,
   source: SourceSpec | null,
-  driver: Smallest,
+  driver: Smallest & Pick<BackupDriver, 'notCopied'>,
 ): object => ({
   ...source,
   // The copy must not claim the DNS name of its source.
   externalAccess: undefined,
+  ...Object.fromEntries((driver.notCopied ?? []).map((field) => [field, undefined])),
   stopped: undefined,
   ...(source?.paused && { paused: undefined }),
   source: undefined,

@@ -155,7 +155,7 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
       ? await grownSpec(kind, cluster.metadata.name, values, { key, kube, resource, signal })
       : null;
     const of = cluster ? { name: cluster.metadata.name, uid: cluster.metadata.uid ?? '' } : null;
-    const { smallest = {}, smallestRefuses, isEachAlone, isUnpacked } = copyingOf(kind) ?? {};
+    const { smallest = {}, smallestRefuses, notCopied, isEachAlone, isUnpacked } = copyingOf(kind) ?? {};
     const { drill } = (resource?.['spec'] ?? {}) as Partial<RestoreSpec>;
     return {
       origin: origin.to.claim && !drill ? { ...origin, releasesClaim: true } : origin,
@@ -164,6 +164,7 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
       clusterSpec,
       smallest,
       ...(smallestRefuses && { smallestRefuses }),
+      ...(notCopied && { notCopied }),
       of,
       ...(isEachAlone && { isEachAlone }),
       ...(!isUnpacked && { isSpread: true }),

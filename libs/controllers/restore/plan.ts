@@ -65,6 +65,7 @@ export interface FoundSource {
   /** See `Copying`. */
   smallest: object;
   smallestRefuses?: string;
+  notCopied?: string[];
   isEachAlone?: true;
   /** The members share the backup's files. */
   isSpread?: true;

@@ -18,6 +18,18 @@ import { kafkaRules } from './rules.ts';
 import { externalAddress, isBroker } from './simulator/listeners.ts';
 import { kafkaSimulator } from './simulator/simulator.ts';
 import { votersFor } from './situations/scaling.ts';
+import { listenerServices, servesListeners } from './testing/listeners.ts';
+
+const plain = { name: 'plain', port: 9092, type: 'Internal', tls: false, authentication: 'none' } as const;
+const nodes = { ...plain, name: 'nodes', port: 9094, type: 'NodePort', host: 'nodes.example' } as const;
+
+const listenerLists: KafkaSpec['listeners'][] = [
+  undefined,
+  [plain],
+  [plain, { ...nodes, nodePort: 29_000, brokers: [{ nodePort: 29_001 }, { nodePort: 29_002 }] }],
+  [{ ...nodes, tls: true, authentication: 'scram-sha-512' }],
+  [{ ...nodes, type: 'LoadBalancer', host: 'listener.example', tls: true, authentication: 'tls' }],
+];
 
 const accesses: KafkaSpec['externalAccess'][] = [
   undefined,
@@ -27,7 +39,9 @@ const accesses: KafkaSpec['externalAccess'][] = [
 
 /** With external access, each member advertises its own Service. There are no extra Services. */
 function isReachedOutside(node: SimulatedNode, { externalAccess, members }: KafkaSpec): boolean {
-  const services = node.kube.kept(resourceTypes.service).filter((service) => externalFact(service));
+  const services = node.kube
+    .kept(resourceTypes.service)
+    .filter((service) => externalFact(service) && !listenerServices(node).includes(service));
   if (!externalAccess) return services.length === 0;
   const { type, host } = externalAccess;
   const isSent = (process: Process): boolean => {
@@ -69,13 +83,27 @@ const scenarios: HistoryOptions<KafkaSpec> = {
     tlsChanged: (spec, pick) =>
       pick % 3
         ? { ...spec, tls: {} }
-        : { ...spec, tls: undefined, users: undefined, externalAccess: undefined },
+        : {
+            ...spec,
+            tls: undefined,
+            users: undefined,
+            externalAccess: undefined,
+            listeners: undefined,
+            anonymous: undefined,
+          },
     usersChanged: (spec, pick) => ({ ...usersChanged(spec, pick), tls: {} }),
     accessChanged: (spec, pick) => ({
       ...spec,
       tls: {},
       users: spec.users ?? [],
       externalAccess: accesses[pick % accesses.length],
+    }),
+    listenersChanged: (spec, pick) => ({
+      ...spec,
+      tls: {},
+      users: spec.users ?? [],
+      listeners: listenerLists[pick % listenerLists.length],
+      anonymous: { reads: ['asked'] },
     }),
     topicsChanged: (spec, pick) => ({
       ...spec,
@@ -125,6 +153,7 @@ const scenarios: HistoryOptions<KafkaSpec> = {
       isAtGoal: (wanted, { reason }) =>
         isRunning(wanted) &&
         isReachedOutside(node, wanted) &&
+        (reason === awaitingClients.reason || servesListeners(node, wanted)) &&
         simulator.isWhole(names(), votersFor(wanted.controllers?.members ?? wanted.members)) &&
         (!wanted.users || hasUsers(simulator.users().access, wanted)) &&
         // In both directions, the last restart waits for applications to read the new connection details.

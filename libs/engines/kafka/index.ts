@@ -14,6 +14,7 @@ import { withWaitingDisks } from './client/disk-progress.ts';
 import { propertiesIn } from './config.ts';
 import { example } from './example.ts';
 import type { KafkaFacts } from './facts.ts';
+import { consumerLag } from './lag/sampling.ts';
 import { observeTopics } from './observe-topics.ts';
 import { planner } from './planner.ts';
 import { kafkaSpec } from './resource.ts';
@@ -72,6 +73,7 @@ export const engine = defineEngine({
     }),
   }),
   copying: backupDriver,
+  sampling: consumerLag,
   example,
   shell: { script: script('libs/engines/kafka/pod/shell.sh') },
 });

@@ -25,6 +25,8 @@ import {
 } from '../../sdk/internal/plan.ts';
 import { versions } from '../versions.ts';
 import { checkLogging, checkSettings, checkTlsSettings } from './config.ts';
+import { checkListeners } from './listeners/check.ts';
+import { anonymous, listeners } from './listeners/spec.ts';
 import { checkTopics, topics } from './topics.ts';
 import { app, checkUsers, restrictedOptions, user, users } from './users.ts';
 
@@ -89,6 +91,8 @@ const fields = z.object({
   ),
   tls,
   externalAccess,
+  listeners: listeners.optional(),
+  anonymous: anonymous.optional(),
   topics: topics.optional(),
   password: password
     .optional()
@@ -116,7 +120,8 @@ export const kafkaSpec = fields
   .superRefine(checkTenants)
   .superRefine(checkLogging)
   .superRefine(checkUsers)
-  .superRefine(checkExternalAccess);
+  .superRefine(checkExternalAccess)
+  .superRefine(checkListeners);
 
 export type KafkaSpec = z.infer<typeof kafkaSpec>;
 

@@ -22,6 +22,9 @@ import { binding } from './binding.ts';
 import { configText, settingsOf } from './config.ts';
 import type { KafkaMemberStatus } from './facts.ts';
 import { health } from './health.ts';
+import { anonymousSetting } from './listeners/anonymous.ts';
+import { listenerEndpoints } from './listeners/endpoints.ts';
+import { hasAnonymousClients } from './listeners/spec.ts';
 import { metrics } from './metrics.ts';
 import { dataFolder, externalPort, ports, startScript, tlsFolder, tlsPorts } from './pod/start.ts';
 import { isFenced, tie } from './replication.ts';
@@ -42,6 +45,7 @@ export const kafkaRules: Rules<KafkaSpec, KafkaMemberStatus, Start> = {
   steps: kafkaStep.declarations,
   tenants: tenantRules,
   binding,
+  extraEndpoints: listenerEndpoints,
   inert: {
     settings: /^(metric|kafka\.metrics)\.reporters$/,
     // Neither has a switch. These delays are 24 days.
@@ -67,7 +71,7 @@ export const kafkaRules: Rules<KafkaSpec, KafkaMemberStatus, Start> = {
   health,
   usesKernelKeepalive: true,
   firstNumber: 1,
-  podFields: ['controllers', 'logging'],
+  podFields: ['controllers', 'logging', 'listeners', 'anonymous'],
   mostMembers: maxMembers,
   copiesSource: true,
   isLoaded: true,
@@ -119,7 +123,11 @@ function template(spec: KafkaSpec): Template {
       : { tlsOption: 'security.protocol=SSL', tlsPort: tlsPorts.client }),
     external: externalAccess && { ...externalAccess, port: externalPort },
     ...(allowsPlaintext && { plaintextPort: users ? plaintextUsersPort : ports.client }),
-    settings: { ...loggingSettings(spec.logging).settings, 'spec.tls.allowPlaintext': allowsPlaintext },
+    settings: {
+      ...loggingSettings(spec.logging).settings,
+      'spec.tls.allowPlaintext': allowsPlaintext,
+      ...(hasAnonymousClients(spec) && { [anonymousSetting]: true }),
+    },
     paths: ownPaths,
   };
 }

@@ -1,4 +1,5 @@
 import { amountOf, rateOf, type Signals } from '../../sdk/internal/plan.ts';
+import { lagGauge } from './lag/gauges.ts';
 
 const ofCluster = (gauge: string): string => `sum by (cluster_namespace, engine, cluster) (${gauge}{$scope})`;
 
@@ -8,6 +9,10 @@ const underMinIsr = 'kafka_server_replicamanager_underminisrpartitioncount';
 /** The series without a topic is the sum of the others. */
 const ofBroker = (name: string): string =>
   `sum by (member) (rate(kafka_server_brokertopicmetrics_${name}_total{$scope,topic=""}[$__rate_interval]))`;
+
+/** Two workers report it for a while, when the sampling moves from one to the other. */
+const lag = (offset = ''): string =>
+  `max by (kube, cluster_namespace, engine, cluster, group, topic) (${lagGauge.name}{$scope}${offset})`;
 
 export const signals: Signals = {
   product: 'Kafka',
@@ -20,6 +25,17 @@ export const signals: Signals = {
       severity: 'critical',
       summary: '{{ $value }} partitions have no leader, or fewer in-sync replicas than min.insync.replicas',
       entry: 'kafka-partitions-refuse-writes',
+    },
+    {
+      name: 'QuorateKafkaConsumerLagging',
+      // A group that works off a backlog needs no attention, however large that is.
+      measure: `${lag()} >= ${lag(' offset 5m')}`,
+      firesIf: '> 1000',
+      for: '10m',
+      severity: 'warning',
+      summary:
+        'the group {{ $labels.group }} is {{ $value }} messages behind on {{ $labels.topic }}, and is not catching up',
+      entry: 'a-kafka-consumer-lags',
     },
   ],
   panels: [

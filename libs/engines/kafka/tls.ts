@@ -9,6 +9,9 @@ import {
   withTlsMode,
 } from '../../sdk/internal/plan.ts';
 import type { KafkaMemberStatus } from './facts.ts';
+import { requiresCertificates } from './listeners/anonymous.ts';
+import { kafkaNameOf } from './listeners/names.ts';
+import { protocolOf, securitySettings, servedIn } from './listeners/properties.ts';
 import { externalPort, ports, tlsFolder, tlsPair, tlsPorts } from './pod/start.ts';
 import { groups, type KafkaSpec } from './resource.ts';
 import { type AuthMode, listenerForUsers, noListener } from './users-listener.ts';
@@ -73,10 +76,9 @@ export const listenersOf = (tls: MemberTls | undefined, host: string): Listener[
 export const listenerFor = (isTls: boolean): string => controllerName(isTls ? secure : plain);
 
 /** The listener and TLS lines of server.properties. The start script expands `$host`. */
-export function listenerSettings(
-  { tls, external, externalAddress, group, plaintextPort }: Template,
-  authMode: AuthMode | undefined,
-): string[] {
+export function listenerSettings(template: Template, authMode: AuthMode | undefined): string[] {
+  const { tls, external, externalAddress, group, plaintextPort } = template;
+  const served = servedIn(template);
   const transports = transportsOf(tls);
   const allowsPlaintext = plaintextPort !== undefined;
   const sasl =
@@ -102,11 +104,17 @@ export function listenerSettings(
   const protocols = [plain, secure].flatMap(({ ending }) =>
     ['CLIENT', 'CONTROLLER'].map((name) => `${name}${ending}:${ending ? 'SSL' : 'PLAINTEXT'}`),
   );
+  const bound = served.map(({ name, podPort }) => `${kafkaNameOf(name)}://0.0.0.0:${podPort}`);
+  const advertised = served.map(
+    ({ name, podPort, address = `$host:${podPort}` }) => `${kafkaNameOf(name)}://${address}`,
+  );
+  const servedProtocols = served.map((each) => `${kafkaNameOf(each.name)}:${protocolOf(each)}`);
+  const optionalClientAuth = authMode ? 'requested' : 'none';
   return [
     `process.roles=${group ?? 'broker,controller'}`,
-    `listeners=${listenersAt('0.0.0.0')}`,
-    `advertised.listeners=${listenersAt('$host', externalAddress)}`,
-    `listener.security.protocol.map=${[...protocols, ...sasl.protocols, 'EXTERNAL:SASL_SSL']}`,
+    `listeners=${[...listenersAt('0.0.0.0'), ...bound]}`,
+    `advertised.listeners=${[...listenersAt('$host', externalAddress), ...advertised]}`,
+    `listener.security.protocol.map=${[...protocols, ...sasl.protocols, 'EXTERNAL:SASL_SSL', ...servedProtocols]}`,
     `controller.listener.names=${transports.map(controllerName)}`,
     `inter.broker.listener.name=CLIENT${transports[0].ending}`,
     ...(tls?.members
@@ -115,9 +123,10 @@ export function listenerSettings(
           `ssl.keystore.location=${tlsPair}`,
           'ssl.truststore.type=PEM',
           `ssl.truststore.location=${tlsFolder}/${tls.members.files.authority}`,
-          `ssl.client.auth=${authMode ? 'requested' : 'none'}`,
+          `ssl.client.auth=${requiresCertificates(template) ? 'required' : optionalClientAuth}`,
         ]
       : []),
     ...sasl.settings,
+    ...served.flatMap(securitySettings),
   ];
 }

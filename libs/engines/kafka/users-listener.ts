@@ -1,5 +1,5 @@
 import type { MemberTls } from '../../sdk/internal/plan.ts';
-import { app, certificateUser } from './users.ts';
+import { anonymousUser, app, certificateUser } from './users.ts';
 
 /** The SASL listener for clients. Members use separate listeners, with certificates. */
 
@@ -12,6 +12,12 @@ export const mechanism = 'SCRAM-SHA-512';
 
 /** The options in the published connection URI. */
 export const usersOption = `security.protocol=SASL_SSL&sasl.mechanism=${mechanism}`;
+
+/** `listener` is its name in lower case. */
+export const scramSettings = (listener: string): string[] => [
+  `listener.name.${listener}.sasl.enabled.mechanisms=${mechanism}`,
+  `listener.name.${listener}.${mechanism.toLowerCase()}.sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required;`,
+];
 
 interface MoreListeners {
   at(host: string): string[];
@@ -29,7 +35,7 @@ export function listenerForUsers(
   taken: AuthMode,
   allowsPlaintext: boolean,
 ): MoreListeners {
-  const superUsers = [certificateUser(files), app, ...(taken === 'users' ? [] : ['ANONYMOUS'])];
+  const superUsers = [certificateUser(files), app, ...(taken === 'users' ? [] : [anonymousUser])];
   return {
     at: (host) => [
       `USERS://${host}:${usersPort}`,
@@ -38,10 +44,7 @@ export function listenerForUsers(
     protocols: ['USERS:SASL_SSL', ...(allowsPlaintext ? ['SCRAM:SASL_PLAINTEXT'] : [])],
     settings: [
       // External clients use SCRAM too.
-      ...['users', 'external', ...(allowsPlaintext ? ['scram'] : [])].flatMap((name) => [
-        `listener.name.${name}.sasl.enabled.mechanisms=${mechanism}`,
-        `listener.name.${name}.${mechanism.toLowerCase()}.sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required;`,
-      ]),
+      ...['users', 'external', ...(allowsPlaintext ? ['scram'] : [])].flatMap(scramSettings),
       'authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer',
       `super.users=${superUsers.map((name) => `User:${name}`).join(';')}`,
     ],

@@ -23,17 +23,17 @@ import { type AuthMode, usersPort } from './users-listener.ts';
 
 type World = AnyWorld<KafkaSpec, KafkaMemberStatus> & { facts: KafkaFacts };
 
-const setting = 'spec.users';
+export const authSetting = 'spec.users';
 
 /** `undefined` if authentication is off. */
 export const authModeOf = ({ settings }: Pick<Template, 'settings'>): AuthMode | undefined =>
-  settings?.[setting] as AuthMode | undefined;
+  settings?.[authSetting] as AuthMode | undefined;
 
 /** Each member's current mode. A pod records a digest of each setting that it was made with. Pods without that record are left out. */
 const currentAuthModes = ({ pods }: World): (AuthMode | undefined)[] =>
   pods.flatMap(({ madeWith }) =>
     madeWith
-      ? [(['users', 'everybody'] as const).find((each) => madeWith.parts[setting] === digest(each))]
+      ? [(['users', 'everybody'] as const).find((each) => madeWith.parts[authSetting] === digest(each))]
       : [],
   );
 
@@ -81,7 +81,7 @@ export function withUsers<Where extends World>(world: Where): Where {
     template: {
       ...template,
       ...(config && { config: { ...config, text: withoutPassword(config.text) } }),
-      ...(mode && { settings: { ...settings, [setting]: mode } }),
+      ...(mode && { settings: { ...settings, [authSetting]: mode } }),
       ...(template.users?.some(({ clientCertificate }) => clientCertificate) && {
         mutualTlsPort: tlsPorts.client,
       }),

@@ -15,6 +15,9 @@ import {
 /** The superuser whose password is in the application Secret. */
 export const app = 'app';
 
+/** Kafka's name for a client that has not logged in. */
+export const anonymousUser = 'ANONYMOUS';
+
 /** The principal of the certificate that members and Quorate use. */
 export const certificateUser = ({ secret }: { secret: string }): string => `CN=${secret}`;
 
@@ -110,7 +113,7 @@ interface Asked {
   config?: Record<string, unknown> | undefined;
 }
 
-const checkNames = checkAccess(app, /^$/);
+const checkNames = checkAccess(app, new RegExp(`^${anonymousUser}$`));
 
 export function checkUsers(spec: Asked, context: z.RefinementCtx): void {
   if (!spec.users) return;
@@ -130,7 +133,10 @@ export interface UsersStatus {
   app: string | null;
   /** The other users that Quorate created. */
   access: AccessFact;
-  /** Their ACLs, each as `<user> <ALLOW|DENY> <operation> <resource type> <pattern type> <name>`. */
+  /**
+   * Their ACLs, each as `<user> <ALLOW|DENY> <operation> <resource type> <pattern type> <name>`. Those of `anonymousUser` are among
+   * them if Quorate has granted it any.
+   */
   rights: string[];
   /** The quotas that Quorate has set, by user. */
   quotas?: Record<string, Quotas>;
@@ -188,7 +194,7 @@ export function aclChange(
   { access, rights }: UsersStatus,
   mayRevoke = (_name: string) => true,
 ): AclChange | undefined {
-  const there = asked.filter(({ name }) => Object.hasOwn(access.users, name));
+  const there = asked.filter(({ name }) => name === anonymousUser || Object.hasOwn(access.users, name));
   const wanted = new Set(there.flatMap(aclsOf));
   const [present, names] = [new Set(rights), new Set(asked.map(({ name }) => name))];
   const isKnown = (name: string) => names.has(name) || mayRevoke(name);

@@ -64,6 +64,8 @@ function assumptionFor(change: Difference): string | undefined {
   // Some kinds run the user's own programs and probes.
   if (/^(command|ports|ready|live|startup|role|leave)$/.test(field))
     return `whether the members work with the new spec.${field}`;
+  if (field === 'listeners' && after !== undefined)
+    return 'whether the ports of spec.listeners are free, and its hosts lead to its Services';
   if (/^(storage|volumeClaimTemplate)$/.test(field))
     return `whether the StorageClass can provide the new ${named}`;
   return undefined;

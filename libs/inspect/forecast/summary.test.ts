@@ -61,6 +61,18 @@ test('a scale-in names the member that goes, and its data', async () => {
   );
 });
 
+test('a plan names the clients that a changed or removed listener cuts off', async () => {
+  const plain = { name: 'plain', port: 9092, tls: false, authentication: 'none' };
+  const scenario = simulated('kafka', { listeners: [plain] });
+  await scenario.settle();
+  const added = await summaryOfEdit(scenario, { listeners: [plain, { ...plain, name: 'more', port: 9100 }] });
+  assert.deepEqual([added['Restarts']?.[0], added['Clients']], ['3', undefined]);
+  for (const listeners of [null, [{ ...plain, port: 9100 }]]) {
+    const { Clients = '' } = await summaryOfEdit(scenario, { listeners });
+    assert.match(Clients, /^those of example-plain-bootstrap are cut off/);
+  }
+});
+
 test('a new shard moves data', async () => {
   assert.equal((await summaryFor('redis', { shards: 4 }))['Data'], 'is moved between members');
 });

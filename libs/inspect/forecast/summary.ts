@@ -5,7 +5,7 @@ import type { EditForecast } from './forecast.ts';
 /** What a person approves: the few lines with which a plan opens, in the CLI and in the console. Pure. */
 
 export interface SummaryLine {
-  label: 'Restarts' | 'Switchovers' | 'Members' | 'Writes' | 'Data' | 'Cannot be undone';
+  label: 'Restarts' | 'Switchovers' | 'Members' | 'Writes' | 'Clients' | 'Data' | 'Cannot be undone';
   text: string;
   tone: 'good' | 'warning' | 'bad';
 }
@@ -39,7 +39,7 @@ export function summaryOf({ edit, changes, forecast }: EditForecast): SummaryLin
   return [
     ...(serves ? [restartLine(course), switchoverLine(course)] : []),
     ...memberLines(course),
-    ...(serves ? [writesLine(course)] : []),
+    ...(serves ? [writesLine(course), ...clientLines(withConsequence('interruptsClients'))] : []),
     ...(edit === 'create'
       ? []
       : [dataLine(course, withConsequence('movesData'), withConsequence('deletesData'))]),
@@ -83,6 +83,12 @@ function writesLine({ hasOutage, newLeaders, restarted, removed }: Course): Summ
   if (newLeaders.length > 0) return { label, text: 'pause briefly at each switchover', tone: 'warning' };
   if (restarted.length + removed.length === 0) return { label, text: 'go on', tone: 'good' };
   return { label, text: 'go on; the clients of a member that stops must reconnect', tone: 'good' };
+}
+
+function clientLines(interrupting: ForecastStep[]): SummaryLine[] {
+  if (interrupting.length === 0) return [];
+  const text = `those of ${namesText(subjectsOf(interrupting))} are cut off, and may need a new address or new settings`;
+  return [{ label: 'Clients', text, tone: 'bad' }];
 }
 
 function dataLine({ added }: Course, moving: ForecastStep[], deleting: ForecastStep[]): SummaryLine {

@@ -84,8 +84,12 @@ export const isAddressAwaited = (template: Template, part: string): boolean =>
 function servedNumbers(world: World): number[] {
   const { external, exposed, hasMemberAddresses } = world.template;
   if (!external && !(exposed && hasMemberAddresses)) return [];
-  return expectedNumbers(world).filter((number) => isForClients(world, number));
+  return clientMemberNumbers(world);
 }
+
+/** The ordinals of the members that clients connect to, including those to be created next. */
+export const clientMemberNumbers = (world: World): number[] =>
+  expectedNumbers(world).filter((number) => isForClients(world, number));
 
 /** The ordinals of the existing members and of those to be created next, so that each has its Service and address when it starts. */
 function expectedNumbers(world: World): number[] {

@@ -18,7 +18,8 @@ import type { World } from '../world.ts';
  * Pure.
  */
 
-const tcp = (ports: number[]): object[] => [...new Set(ports)].map((port) => ({ port, protocol: 'TCP' }));
+const tcp = (ports: (number | string)[]): object[] =>
+  [...new Set(ports)].map((port) => ({ port, protocol: 'TCP' }));
 
 /** In Istio's ambient mode all traffic arrives on one port, and kubelet probes come from fixed addresses. */
 const ambient = {
@@ -47,6 +48,10 @@ function networkPolicy(world: World, asked: NonNullable<SharedSpec['networkPolic
     ...(template.external ? [template.external.port] : []),
     ...(istioAmbient ? [ambient.port] : []),
   ]);
+  // An empty `from` admits everyone. So an empty list of clients, which admits none, gets no rule at all.
+  const admitting = (from: object[] | undefined, to: object[]): object[] =>
+    from?.length === 0 ? [] : [{ ports: to, ...(from && { from }) }];
+  const extra = rules.extraEndpoints?.ingress(world) ?? [];
   const metricsPort = metricsPortOf(rules, template);
   const { scrapers } = template.monitoring ?? {};
   const spec = {
@@ -58,8 +63,8 @@ function networkPolicy(world: World, asked: NonNullable<SharedSpec['networkPolic
     policyTypes: ['Ingress'],
     ingress: [
       { from: [{ podSelector: members }, { podSelector: jobs }, ...(quorate ? [quorate] : [])] },
-      // An empty `from` admits everyone. So an empty list of `clients`, which admits no client, gets no rule at all.
-      ...(clients?.length === 0 ? [] : [{ ports, ...(clients && { from: clients }) }]),
+      ...admitting(clients, ports),
+      ...extra.flatMap((each) => admitting(each.clients ?? clients, tcp([each.port]))),
       ...(metricsPort ? [{ ports: tcp([metricsPort]), ...(scrapers && { from: scrapers }) }] : []),
       ...(istioAmbient ? [{ from: ambient.probes }] : []),
       ...ingress,

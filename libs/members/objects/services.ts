@@ -115,13 +115,19 @@ const serving = ({ selectsServing }: Template): Record<string, string> =>
   selectsServing ? { [labels.serving]: 'true' } : {};
 
 /** Read by ExternalDNS. */
-const hostAnnotation = 'external-dns.alpha.kubernetes.io/hostname';
+export const hostAnnotation = 'external-dns.alpha.kubernetes.io/hostname';
 
 /** The external address of this Service's member. */
 export const addressAnnotation = 'quorate.io/address';
 
 /** Lists the annotations that Quorate set on a Service, so that obsolete ones can be removed. */
 const namesAnnotation = 'quorate.io/annotations';
+
+/** These annotations for a Service, with the list of their names. */
+export const trackedAnnotations = (annotations: Record<string, string>): Record<string, string> => ({
+  ...annotations,
+  [namesAnnotation]: Object.keys(annotations).sort().join(),
+});
 
 /** The external Service for the member with this ordinal, or for all members. */
 export function externalService(
@@ -145,7 +151,7 @@ export function externalService(
     kind: 'Service',
     metadata: {
       ...metadata(rules, cluster, externalServiceName(cluster.name, number)),
-      annotations: { ...annotations, [namesAnnotation]: Object.keys(annotations).sort().join() },
+      annotations: trackedAnnotations(annotations),
     },
     spec: {
       type,

@@ -28,8 +28,10 @@ export function differingFields(world: World, pod: PodFact): string[] {
   if (pod.madeWith === null) return found;
   const { parts, env, containers = [] } = pod.madeWith;
   const wanted = partsAsked(template);
+  const isAwaited = (path: string): boolean =>
+    isAddressAwaited(template, path) || template.awaitedSettings?.includes(path) === true;
   for (const path of new Set([...Object.keys(wanted), ...Object.keys(parts).sort()]))
-    if (parts[path] !== wanted[path] && !isAddressAwaited(template, path)) found.push(path);
+    if (parts[path] !== wanted[path] && !isAwaited(path)) found.push(path);
   if (!isAsAsked(env, template.pod.env ?? [])) found.push(paths.variables);
   for (const field of ['sidecars', 'initContainers'] as const) {
     const isChanged = template.pod[field]?.some(

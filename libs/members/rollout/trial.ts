@@ -213,8 +213,10 @@ export function recordWorking(world: World): Step[] {
     (rollout
       ? works(world, pod, rollout.trial.excused) && pod.config === template.config?.text
       : servesIn(world, pod));
+  // No pod differs for an endpoint that still awaits its address, but none has tried it either.
+  const isTried = !rollout || world.rules.extraEndpoints?.whyPending(world) === undefined;
   const isProven =
-    (notes ? isOpen(notes) : true) && names.length === pods.length && pods.every(worksWithSpec);
+    isTried && (notes ? isOpen(notes) : true) && names.length === pods.length && pods.every(worksWithSpec);
   const recorded = resource.rollout;
   // Some pods may never get the spec, as in a cluster too small to restart one. Any fallback is better than none, so for the first
   // record it is enough that one pod has the spec, and all serve.

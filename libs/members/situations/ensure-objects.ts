@@ -96,8 +96,9 @@ export function ensureServices(given: World, formed: boolean): Step[] {
     const args: ApplyObject = { type: 'service', object: service };
     return [sharedStep('applyService', { subject: name, why: `Service ${name}: ${purpose}`, args })];
   });
+  const extra = world.rules.extraEndpoints?.ensure(world, formed) ?? [];
   return [
-    ...withServingLabels(world, [...steps, ...ensureExternalServices(world, formed)]),
+    ...withServingLabels(world, [...steps, ...ensureExternalServices(world, formed), ...extra]),
     ...ensureBinding(world),
   ];
 }

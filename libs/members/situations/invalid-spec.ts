@@ -15,6 +15,7 @@ import { asksForLogin } from './login.ts';
 export function sharedFieldsRefused(world: World): Decided | undefined {
   const [evidence, action] =
     problemOf(world) ??
+    world.rules.extraEndpoints?.problem(world) ??
     imageProblem(world) ??
     durabilityProblem(world) ??
     monitoringProblem(world.rules, world.template) ??

@@ -3,8 +3,8 @@ import type { Template } from '../rules.ts';
 
 /** The schema of external access. See network/external-services.ts. */
 
-const hostName = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/;
-const isIp = (host: string): boolean => /^[\d.]+$/.test(host);
+export const hostName = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/;
+export const isIp = (host: string): boolean => /^[\d.]+$/.test(host);
 
 /** `spec.externalAccess` of most kinds. The members know nothing of it, so a change restarts none. */
 export const serviceAccess = z

@@ -18,9 +18,23 @@ export function openCondition(world: World): Condition[] {
   const isEmpty = hasEmptyPassword(world);
   if (!openedBy && !isEmpty && (asksForLogin(world) || keepsPassword(world))) {
     const why = asksForLogin(world) ? whyLoginPending(world) : undefined;
-    return why === undefined
-      ? condition('False', 'LoginRequired', 'clients must authenticate')
-      : condition('Unknown', 'PasswordPending', `${rules.authField} may not be in force: ${why}`);
+    if (why !== undefined)
+      return condition('Unknown', 'PasswordPending', `${rules.authField} may not be in force: ${why}`);
+    const open = rules.extraEndpoints?.withoutLogin(world) ?? [];
+    if (open.length === 0) return condition('False', 'LoginRequired', 'clients must authenticate');
+    const unrestricted = open.filter(({ isRestricted }) => !isRestricted);
+    const fieldsOf = (some: typeof open): string => some.map(({ field }) => field).join(', ');
+    return unrestricted.length === 0
+      ? condition(
+          'False',
+          'ClientsRestricted',
+          `the clients of ${fieldsOf(open)} need no password, but the NetworkPolicy names them`,
+        )
+      : condition(
+          'True',
+          'ListenerOpen',
+          `${fieldsOf(unrestricted)}: any client can connect without a password. Name its clients for the NetworkPolicy`,
+        );
   }
   // An engine without a field for optional authentication has no such condition.
   if (!openedBy && !isEmpty && rules.authField === undefined) return [];

@@ -48,6 +48,8 @@ export function specApplied(world: World, advice: string, unused: string[] = [])
   }
   const access = podsByOutdatedField.size === 0 && accessUnapplied(world);
   if (access) return { type, status: 'False', ...access };
+  const pending = podsByOutdatedField.size === 0 && world.rules.extraEndpoints?.whyPending(world);
+  if (pending) return { type, status: 'False', reason: 'ListenerPending', message: pending };
   if (podsByOutdatedField.size === 0) {
     const message = ['all members match the spec.', ...unusedNotes].join(' ').replace(/\.$/, '');
     return { type, status: 'True', reason: 'AsAsked', message };

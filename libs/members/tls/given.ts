@@ -2,6 +2,7 @@ import type { Step } from '../../reconciler/contract.ts';
 import { type CertificateFact, type CertificatesFact, isKept } from '../facts/facts.ts';
 import type { Cause } from '../feature.ts';
 import { roleServiceName } from '../names.ts';
+import { extraCertificateNames } from '../network/extra-endpoints.ts';
 import { metadata } from '../objects/owned.ts';
 import { externalNames } from '../spec/external-access.ts';
 import type { CopyCertificate } from '../steps/actions/certificate.ts';
@@ -22,7 +23,7 @@ import type { World } from '../world.ts';
  */
 
 /** Whether a certificate with these names is valid for `name`, literally or through a wildcard. */
-const covers = (names: string[], name: string): boolean =>
+export const covers = (names: string[], name: string): boolean =>
   names.includes(name) || (!isAddress(name) && names.includes(name.replace(/^[^.]+/, '*')));
 
 /**
@@ -38,7 +39,9 @@ export const lists = (names: string[], name: string, cluster: string): boolean =
 export const isAddress = (name: string): boolean => /^[\d.]+$/.test(name);
 
 /** The names that members, Quorate and clients verify, and that the certificate does not cover. */
-function uncovered({ cluster: { name, namespace }, template, spec }: World, has: string[]): string[] {
+function uncovered(world: World, has: string[]): string[] {
+  const { cluster, template, spec } = world;
+  const { name, namespace } = cluster;
   const domain = `${namespace}.svc`;
   const services = [
     name,
@@ -49,7 +52,9 @@ function uncovered({ cluster: { name, namespace }, template, spec }: World, has:
     ...[`*.${name}.${domain}`, ...ofServices, ...externalNames(template)].filter(
       (each) => !has.includes(each),
     ),
-    ...((spec.tls?.names ?? []) as string[]).filter((each) => !covers(has, each)),
+    ...[...((spec.tls?.names ?? []) as string[]), ...extraCertificateNames(world)].filter(
+      (each) => !covers(has, each),
+    ),
   ];
 }
 

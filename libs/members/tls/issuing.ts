@@ -1,6 +1,7 @@
 import type { Step } from '../../reconciler/contract.ts';
 import type { CertificateFact, PeriodFact } from '../facts/facts.ts';
 import { clusterDomainOf, memberName, roleServiceName } from '../names.ts';
+import { extraCertificateNames } from '../network/extra-endpoints.ts';
 import { metadata } from '../objects/owned.ts';
 import { externalNames } from '../spec/external-access.ts';
 import type { IssueCertificate } from '../steps/actions/certificate.ts';
@@ -102,7 +103,8 @@ const isRenewalDue = ({ fromMs, untilMs }: PeriodFact, nowMs: number): boolean =
  * The names of all members and Services, in each form that a client in Kubernetes may use. A member verifies a peer through the
  * headless Service's name, because not every Kubernetes cluster has reverse DNS.
  */
-function dnsNamesOf({ cluster, template, spec }: World, domain: string): string[] {
+function dnsNamesOf(world: World, domain: string): string[] {
+  const { cluster, template, spec } = world;
   const { name, namespace } = cluster;
   const roles = ['client', ...(template.roles ?? []), ...(template.otherServices ?? [])];
   const anyMember = `*.${name}`;
@@ -112,7 +114,8 @@ function dnsNamesOf({ cluster, template, spec }: World, domain: string): string[
     .flatMap((host) => suffixes.map((suffix) => `${host}${suffix}`))
     .flatMap((host) => (template.listsShortNames && host === anyMember ? shortMemberNames(name) : host));
   const own = [...internal, 'localhost', '127.0.0.1', ...externalNames(template)];
-  const fromSpec = new Set<string>(spec.tls?.names).difference(new Set(own));
+  const asked = [...(spec.tls?.names ?? []), ...extraCertificateNames(world)];
+  const fromSpec = new Set<string>(asked).difference(new Set(own));
   return [...own, ...fromSpec];
 }
 

@@ -26,6 +26,7 @@ export { type MemberClient, queryOnce } from '../../members/client/member-client
 export { ofFileSystem } from '../../members/client/volume-use.ts';
 export { observe } from '../../members/observe/cluster.ts';
 export { resourceFact } from '../../members/observe/objects.ts';
+export { podFact } from '../../members/observe/pod.ts';
 export { didYouMean, isNear, type SettingsCheck } from '../../members/observe/settings.ts';
 export { versionKeyOf } from '../../members/observe/users.ts';
 export type { TakeToken } from '../../members/source/handover.ts';
@@ -37,8 +38,10 @@ export { changeAccess } from '../../members/steps/actions/users.ts';
 export { readCertificates, secretReader } from '../../members/tls/read.ts';
 export type { SettingAnswer, SettingChange, SettingVerdict } from '../../reconciler/contract.ts';
 export { withDeadline } from '../../reconciler/deadline.ts';
+export { mebibyte } from '../../reconciler/limits.ts';
 export type * from '../../reconciler/partial.ts';
 export { withoutSecrets } from '../../reconciler/quoted-secrets.ts';
+export { withReadLimit } from '../../reconciler/read-limit.ts';
 export { currentTimers } from '../../reconciler/timers.ts';
 export * from '../engine.ts';
 export * from './plan.ts';

@@ -61,17 +61,26 @@ export {
   updateMember,
 } from '../../members/departure/procedure.ts';
 export { failoverSteps, followRole, switchoverSteps } from '../../members/departure/services.ts';
-export { isBeforeChange, isFinished } from '../../members/facts/facts.ts';
+export { isBeforeChange, isFinished, type ServiceFact } from '../../members/facts/facts.ts';
 export { hostOf as nodeNameOf, isCordoned, nodeOf, whyLeaving } from '../../members/facts/nodes.ts';
 export { timeOf } from '../../members/facts/time.ts';
 export { metricsUserOf, withMonitoring } from '../../members/monitoring/source.ts';
 export { clientServiceName, clusterDomainOf } from '../../members/names.ts';
-export { balanceOf, groupOf, joining } from '../../members/objects/groups.ts';
+export { clientMemberNumbers } from '../../members/network/external-services.ts';
+export type { ExtraEndpoints } from '../../members/network/extra-endpoints.ts';
+export { balanceOf, groupOf, isForClients, joining } from '../../members/objects/groups.ts';
 export { madeForAnnotation } from '../../members/objects/made-with.ts';
-export { metadata, ownerReference } from '../../members/objects/owned.ts';
+export { metadata, ownerReference, selector } from '../../members/objects/owned.ts';
 export { entriesOf } from '../../members/objects/secret.ts';
 export { defaultUid } from '../../members/objects/security.ts';
-export { serviceShape } from '../../members/objects/services.ts';
+export {
+  addressAnnotation,
+  annotationsOn,
+  clientService,
+  hostAnnotation,
+  serviceShape,
+  trackedAnnotations,
+} from '../../members/objects/services.ts';
 export type { MemberQueries } from '../../members/observe/cluster.ts';
 export type { MemberOptions } from '../../members/observe/credentials.ts';
 export { isStopped } from '../../members/precedence/in-force.ts';
@@ -109,7 +118,7 @@ export {
 } from '../../members/spec/backup.ts';
 export { withSharedFields } from '../../members/spec/cluster-fields.ts';
 export { duration, durationMs } from '../../members/spec/duration.ts';
-export { checkExternalAccess, externalAccess } from '../../members/spec/external-access.ts';
+export { checkExternalAccess, externalAccess, hostName, isIp } from '../../members/spec/external-access.ts';
 export { keepAfterDelete, maxSize, quantity } from '../../members/spec/fields.ts';
 export { type PodSpec, passedOn, variables } from '../../members/spec/pod.ts';
 export { followedSource, standbySource } from '../../members/spec/source.ts';
@@ -130,11 +139,13 @@ export type { ApplyConfig } from '../../members/steps/actions/config.ts';
 export type { ApplyObject, CreateObject, DeleteObject } from '../../members/steps/actions/objects.ts';
 export type { RecordState } from '../../members/steps/actions/state.ts';
 export type { UserAdmin } from '../../members/steps/actions/users.ts';
+export { deletions } from '../../members/steps/deletions.ts';
 export { deleteUnused } from '../../members/steps/plan.ts';
 export { keepPvc } from '../../members/storage/keep-until.ts';
 export { takePvc } from '../../members/storage/pvc-retention.ts';
 export { certificateIn } from '../../members/tls/certificates.ts';
 export { clientFiles, filesUsed, hasOwnCertificate, ownCertificate } from '../../members/tls/files.ts';
+export { covers } from '../../members/tls/given.ts';
 export { certificateSteps } from '../../members/tls/issuing.ts';
 export { isKnown, lastModeOf, modeInTime, modesOf } from '../../members/tls/modes.ts';
 export type { ReadSecret } from '../../members/tls/read.ts';
@@ -154,5 +165,6 @@ export { healthFields } from '../../reconciler/health.ts';
 export type { Behind } from '../../reconciler/lag.ts';
 export { behindBy, behindByName } from '../../reconciler/lag.ts';
 export { patchAsRead } from '../../reconciler/patch.ts';
+export type { GaugeValue, SampledGauge, Sampling } from '../../reconciler/sampling.ts';
 export { observedStatus } from '../../reconciler/status.ts';
 export * from '../plan.ts';

@@ -103,9 +103,12 @@ function queriesOf(name: string, cluster: string): string[] {
 /** Its query has data only during the fault, so MongoDB's phase makes it fire. */
 const diskAlert = 'QuorateDiskTakesNoWrites';
 
+/** Its query needs a consumer group, and five minutes of samples. test/e2e/kafka-listeners.test.ts reads its metric. */
+const lagAlert = 'QuorateKafkaConsumerLagging';
+
 const measuresOf = (engine: string | undefined): string[] =>
   alerts
-    .filter(({ name }) => name !== diskAlert)
+    .filter(({ name }) => name !== diskAlert && name !== lagAlert)
     .flatMap(({ measure }) => (/engine="(\w+)"/.exec(measure)?.[1] === engine ? measure : []));
 
 async function isScraped({ name, lifecycle: { engine, members } }: RunningCluster): Promise<void> {

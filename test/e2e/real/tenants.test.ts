@@ -81,6 +81,10 @@ test('each policy refuses with its name, and a cluster from before it can still 
 
   const tls = {};
   const sidecars = [{ name: 'agent', image: 'example.org/agent:1' }];
+  const withListener = (fields: object): object => ({
+    ...{ tls, users: [] },
+    listeners: [{ name: 'more', port: 9100, tls: true, authentication: 'scram-sha-512', ...fields }],
+  });
   const cases: [kind: string, spec: object, refusal: RegExp][] = [
     ['Postgres', {}, /policies.requireTls: .*Set spec.tls/],
     ['Postgres', { tls }, /^$/],
@@ -94,6 +98,10 @@ test('each policy refuses with its name, and a cluster from before it can still 
     ['Kafka', { tls }, /requireAuthentication: .*spec.users/],
     ['MongoDB', { tls, allowUnauthenticated: true }, /requireAuthentication: .*spec.allowUnauthenticated/],
     ['Kafka', { tls, users: [] }, /^$/],
+    ['Kafka', withListener({}), /^$/],
+    ['Kafka', withListener({ tls: false }), /requireTls: .*spec.listeners/],
+    ['Kafka', withListener({ authentication: 'none' }), /requireAuthentication: .*spec.listeners/],
+    ['Kafka', withListener({ type: 'NodePort', host: 'db.test' }), /forbidExternalAccess: .*spec.listeners/],
     ['Redis', { tls, password: {} }, /^$/],
     ['Cluster', { sslSecret: { name: 'a' }, hostNetwork: true }, /policies.forbidHostNetwork/],
     ['Postgres', { tls, externalAccess: { type: 'NodePort' } }, /policies.forbidExternalAccess/],

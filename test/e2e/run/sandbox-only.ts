@@ -7,5 +7,5 @@ export const sandboxOnly: string[] = [
   ...['pitr', 'interrupted', 'initial-data', 'stores', 'etcd-full', 'redis-tls'],
   ...['images', 'major-version', 'pg-upgrade', 'postgres-cutover', 'postgres-workload', 'promotion'],
   ...['sessions', 'dead-clients', 'mysql-settings', 'mysql-source-archive', 'mongodb', 'mongodb-physical'],
-  ...['postgres', 'postgres-peers', 'kafka', 'cassandra', 'cassandra-backups'],
+  ...['postgres', 'postgres-peers', 'kafka', 'kafka-listeners', 'cassandra', 'cassandra-backups'],
 ];

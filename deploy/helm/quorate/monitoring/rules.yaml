@@ -182,6 +182,14 @@ groups:
         annotations:
           summary: "{{ $labels.engine }} {{ $labels.cluster_namespace }}/{{ $labels.cluster }}: {{ $value }} partitions have no leader, or fewer in-sync replicas than min.insync.replicas."
           runbook_url: docs/operations/troubleshooting.md#kafka-partitions-refuse-writes
+      - alert: QuorateKafkaConsumerLagging
+        expr: (max by (kube, cluster_namespace, engine, cluster, group, topic) (quorate_kafka_consumer_lag{engine="kafka"}) >= max by (kube, cluster_namespace, engine, cluster, group, topic) (quorate_kafka_consumer_lag{engine="kafka"} offset 5m)) > 1000
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.engine }} {{ $labels.cluster_namespace }}/{{ $labels.cluster }}: the group {{ $labels.group }} is {{ $value }} messages behind on {{ $labels.topic }}, and is not catching up."
+          runbook_url: docs/operations/troubleshooting.md#a-kafka-consumer-lags
       - alert: QuorateNatsConnectionsHigh
         expr: (sum by (cluster_namespace, engine, cluster, member) (gnatsd_varz_connections{engine="nats"}) / (sum by (cluster_namespace, engine, cluster, member) (gnatsd_varz_max_connections{engine="nats"}) > 0)) > 0.9
         for: 5m

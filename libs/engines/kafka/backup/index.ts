@@ -18,6 +18,7 @@ const topicGroups = 16;
 export const backupDriver: BackupDriver = {
   // It takes all brokers to hold what they held.
   smallest: { topics: undefined, externalAccess: undefined },
+  notCopied: ['listeners', 'anonymous'],
 
   async copy(hosts, access) {
     const kafka = await loadKafka();

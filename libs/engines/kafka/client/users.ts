@@ -1,7 +1,16 @@
 import { pbkdf2Sync, randomBytes } from 'node:crypto';
 import type * as Kafka from '@platformatic/kafka';
 import type { UserAdmin } from '../../../sdk/internal/plan.ts';
-import { type AclChange, app, type Quotas, quotas, subjectOf, type UsersStatus, userIn } from '../users.ts';
+import {
+  type AclChange,
+  anonymousUser,
+  app,
+  type Quotas,
+  quotas,
+  subjectOf,
+  type UsersStatus,
+  userIn,
+} from '../users.ts';
 import { isRefusal } from './refusals.ts';
 
 /**
@@ -31,6 +40,8 @@ const changing = 'changing';
 const markStart = 'quorate:';
 /** The host of a marker ACL which says that Quorate has set the user's quotas. */
 const quotaHost = 'quorate-quotas';
+/** The host of a marker ACL which says that Quorate manages the ACLs of `anonymousUser`. Without it, they were made by hand. */
+const anonymousHost = 'quorate-anonymous';
 const anyHost = '*';
 const principalOf = (name: string) => `User:${name}`;
 
@@ -122,9 +133,10 @@ export function userKeeper(at: At): UserKeeper {
           ]),
         );
         const { [app]: ofApp = null, ...users } = Object.fromEntries([...versions].sort());
-        const rights = found.filter(
-          (each) => each.host === anyHost && Object.hasOwn(users, userIn(nameOf(each))),
-        );
+        const managesAnonymous = found.some(({ host }) => host === anonymousHost);
+        const isManaged = (name: string): boolean =>
+          name === anonymousUser ? managesAnonymous : Object.hasOwn(users, name);
+        const rights = found.filter((each) => each.host === anyHost && isManaged(userIn(nameOf(each))));
         const limited = found.filter(({ host }) => host === quotaHost).map(nameOf);
         return {
           ...(limited.length > 0 && { quotas: await quotasOf(connection, kafka, limited.sort()) }),
@@ -165,12 +177,21 @@ export function userKeeper(at: At): UserKeeper {
     changeRights: ({ given, taken }) =>
       at(async (connection, kafka) => {
         const acls = (rights: string[]) => rights.map((right) => parseAcl(kafka, right));
+        const marksFor = (rights: string[]): Kafka.Acl[] =>
+          rights.some((right) => userIn(right) === anonymousUser)
+            ? [{ ...mark(kafka, anonymousUser, ''), host: anonymousHost }]
+            : [];
         try {
-          if (given.length > 0) await kafka.createAclsV3.api.async(connection, acls(given));
+          if (given.length > 0)
+            await kafka.createAclsV3.api.async(connection, [...marksFor(given), ...acls(given)]);
         } finally {
           // A refused ACL must not hold up a revocation.
           if (taken.length > 0) await kafka.deleteAclsV3.api.async(connection, acls(taken));
         }
+        if (marksFor(taken).length === 0) return;
+        const left = await present(connection, kafka, principalOf(anonymousUser));
+        if (!left.some(({ host }) => host === anyHost))
+          await kafka.deleteAclsV3.api.async(connection, marksFor(taken));
       }),
   };
 }

@@ -1,4 +1,6 @@
 import type { Process } from '../../../sdk/internal/engine.ts';
+import { kafkaNameOf } from '../listeners/names.ts';
+import { anonymousUser } from '../users.ts';
 import type { Server } from './data.ts';
 
 /** Connectivity between simulated members, derived from their config. */
@@ -48,3 +50,19 @@ export const clientListeners = (servers: Server[]): string[] => {
   const all = servers.flatMap(({ process }) => listIn(process, 'listeners'));
   return [...new Set(all.flatMap((each) => /^CLIENT\w*/.exec(each) ?? []))].sort();
 };
+
+/** The address that the member advertises on this listener of `spec.listeners`. */
+export function advertisedOn(process: Process, listener: string): string | undefined {
+  const start = `${kafkaNameOf(listener)}://`;
+  return listIn(process, 'advertised.listeners')
+    .find((each) => each.startsWith(start))
+    ?.slice(start.length);
+}
+
+/** Without an authorizer, every client is one. */
+export const isAnonymousSuperuser = (process: Process): boolean =>
+  listIn(process, 'super.users')[0]?.includes(`User:${anonymousUser}`) ?? true;
+
+/** A client without a certificate has the ACLs of ANONYMOUS, and no more, on its ports for replication and of the controller. */
+export const admitsAnonymousPeers = (process: Process): boolean =>
+  !isAnonymousSuperuser(process) && listIn(process, 'ssl.client.auth')[0] !== 'required';

@@ -11,6 +11,7 @@ import {
   usersUpdated,
   withdrawalsAt,
 } from '../../../sdk/internal/plan.ts';
+import { anonymousUserOf } from '../listeners/anonymous.ts';
 import { type KafkaActions, kafkaStep } from '../steps/builder.ts';
 import type { ChangeRights, SetPassword } from '../steps/index.ts';
 import type { World } from '../topology.ts';
@@ -87,7 +88,7 @@ const desiredUsers = ({ spec, facts }: World): KafkaUser[] => [
 
 /** A user that is in no list keeps its ACLs while its User resource may still exist, as when those could not be read. */
 const aclChangeIn = (world: World, report: UsersStatus) =>
-  aclChange(desiredUsers(world), report, (name) => mayRevoke(world.facts, name));
+  aclChange([...desiredUsers(world), anonymousUserOf(world)], report, (name) => mayRevoke(world.facts, name));
 
 /** The users that count as existing for the shared code. A user counts only once its ACLs and quotas match the spec. */
 export function access(world: World): UsersStatus['access'][] {

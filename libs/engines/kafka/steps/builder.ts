@@ -32,6 +32,18 @@ export const kafkaStep = declareSteps<KafkaActions, SharedStepName>()({
   setPassword: { effect: 'none', disrupts: 'never', does: 'Sets a password in the database.' },
   changeRights: { effect: 'none', disrupts: 'never', does: 'Updates ACLs.' },
   setQuotas: { effect: 'none', disrupts: 'never', does: 'Sets the quotas of users.' },
+  changeListener: {
+    effect: 'none',
+    disrupts: 'never',
+    consequence: 'interruptsClients',
+    does: "Changes the address or protocol of a listener's Service.",
+  },
+  closeListener: {
+    effect: 'none',
+    disrupts: 'never',
+    consequence: 'interruptsClients',
+    does: "Deletes a listener's Service that clients may still use.",
+  },
   endThrottle: { effect: 'none', disrupts: 'never', does: 'Removes the replication throttle.' },
   raiseFeatures: {
     effect: 'none',

@@ -113,6 +113,9 @@ export function kafkaSteps(connect: Connect, passwordsOf: (ip: string) => Passwo
     takeConfig: takeConfig(async () => undefined),
     deletePod: ofSpared(shared.deletePod),
     deleteClaim: ofSpared(shared.deleteClaim),
+    // Their own names let a plan say that clients are interrupted.
+    changeListener: shared.applyService,
+    closeListener: shared.deleteService,
 
     addVoter: ({ voter, listeners, ...place }: ChangeVoter, context) =>
       asLeader(place, context, async ({ leader }, { voters }) => {

@@ -86,10 +86,10 @@ interface ServiceSpec {
 function servicePatch(present: KubeObject, wanted: KubeObject): object {
   const { selector: before = {}, ports: known = [] } = (present['spec'] ?? {}) as ServiceSpec;
   const { type, ports, selector, publishNotReadyAddresses } = (wanted['spec'] ?? {}) as ServiceSpec;
-  // External clients depend on the node port.
+  // External clients depend on the node port, so it stays unless another is wanted.
   const withNodePort = (port: { name?: string }) => {
     const { nodePort } = known.find(({ name }) => name === port.name) ?? {};
-    return nodePort === undefined ? port : { ...port, nodePort };
+    return nodePort === undefined || type === 'ClusterIP' ? port : { nodePort, ...port };
   };
   return {
     metadata: {
