@@ -17,7 +17,8 @@ const engines = engineNames.map(engineOf);
 const histories = await Promise.all(
   Array.from({ length: 400 }, (_, seed) => drawHistory('postgres', seed, ['pod', 'nodes'])),
 );
-const drawn = histories.flatMap(({ steps }) => steps);
+const ofKafka = await Promise.all(Array.from({ length: 40 }, (_, seed) => drawHistory('kafka', seed, [])));
+const drawn = [...histories, ...ofKafka].flatMap(({ steps }) => steps);
 
 test('every engine is explored', () => assert.deepEqual(engineNames.toSorted(), builtIn.toSorted()));
 

@@ -36,11 +36,13 @@ const writing: Writing = {
 };
 
 /** These lanes reach each of three shards or partitions. */
-const writeEverywhere = (): Promise<void> =>
-  connected(binding, async (connection) => {
+const writeAs = (as: Binding): Promise<void> =>
+  connected(as, async (connection) => {
     for (const lane of [1, 5, 9])
       await connection.write({ lane, key: `${loadPrefix}${randomUUID()}`, value: 'x' });
   });
+
+const writeEverywhere = (): Promise<void> => writeAs(binding);
 
 let stopTimer = (): number[] => [];
 
@@ -86,6 +88,7 @@ const calls = {
     await connection.begin();
     await connection.write({ lane: 0, key, value: 'x' });
   },
+  writeAs,
   logIn: (as: Binding) => connected(as, async () => true),
   /** Returns whether the driver has `read`. */
   prepare: (replicas: number) =>

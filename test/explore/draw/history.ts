@@ -183,6 +183,15 @@ function drawRound(drawing: Drawing): Step[] {
       'users' in (engine.schema.properties ?? {}) && !('users' in start) && 2,
       () => [{ do: 'change-user-password' }, { do: 'settle' }],
     ],
+    [
+      // The user's own certificate lacks their names.
+      engine.name === 'kafka' && !('tls' in start) && 4,
+      () => [
+        { do: 'add-listeners' },
+        ...sometimes(random, 2, ...drawFault(drawing), { do: 'watch' }),
+        ...[{ do: 'settle' }, { do: 'check-listeners' }, { do: 'compare' }],
+      ],
+    ],
   ])();
 }
 

@@ -264,6 +264,17 @@ export function valuesFor(engine: Engine): Record<string, Values> {
       good: [[{ name: 'orders', partitions: 2 }], [{ name: 'orders', partitions: 2, replicationFactor: 2 }]],
       bad: [[{ name: 'wide', copies: 9 }]],
     },
+    // The step add-listeners has those that need node ports or names in the certificate.
+    listeners: {
+      good: [[scramListener], [{ ...scramListener, type: 'LoadBalancer', host: 'listener.test' }]],
+      bad: [
+        [scramListener, { ...scramListener, name: 'twin' }],
+        [{ ...scramListener, type: 'NodePort', host: 'db.test', nodePort: 80 }],
+      ],
+    },
+    'anonymous.reads': { good: [['explore']], bad: [['not a topic']] },
+    'anonymous.writes': { good: [['news-*']] },
+    'anonymous.groups': { good: [['*']] },
     featuresAfter: duration,
     moveRate: { good: ['10Mi'], bad: ['fast'] },
     'controllers.members': { bad: [1] },
@@ -285,6 +296,8 @@ export function valuesFor(engine: Engine): Record<string, Values> {
     load: { bad: [['missing']] },
   };
 }
+
+const scramListener: Fields = { name: 'login', port: 9093, tls: false, authentication: 'scram-sha-512' };
 
 const userOptions: Record<string, Fields> = {
   postgres: { createDatabases: true, monitoring: true, connectionLimit: 50, settings: { work_mem: '8MB' } },
@@ -316,6 +329,7 @@ export const companions: Record<string, { spec: Fields; isBad?: true }> = {
   maintenance: { spec: { maintenance: { windows: [] } } },
   // With a LoadBalancer, Redis would send the clients to names that nothing resolves.
   externalAccess: { spec: { externalAccess: { type: 'NodePort', host: 'db.test', advertise: null } } },
+  anonymous: { spec: { listeners: [{ name: 'plain', port: 9092, tls: false, authentication: 'none' }] } },
   'pod.volumes': { spec: { pod: { volumeMounts: [{ name: 'extra', mountPath: '/extra' }] } } },
   source: { spec: { source: { host: 'missing' } }, isBad: true },
   monitoring: { spec: { monitoring: { image: `${missingImage}:1` } }, isBad: true },

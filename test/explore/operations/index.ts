@@ -8,6 +8,7 @@ import { edits } from './edits.ts';
 import { faults, shortFreezes, shortStalls, starve } from './faults.ts';
 import { hangBackup } from './hanging-backup.ts';
 import { incidents } from './incidents.ts';
+import { listeners } from './listeners.ts';
 import { logins } from './logins.ts';
 import { upgradeNodePool } from './node-pool.ts';
 import type { Operation } from './operation.ts';
@@ -27,6 +28,7 @@ export const operations: Record<string, Operation> = {
   ...backups,
   ...disaster,
   ...logins,
+  ...listeners,
   ...contents,
   ...secrets,
   ...resources,

@@ -167,6 +167,11 @@ export class Application {
     return this.#client.call('writesOfTeam', team);
   }
 
+  /** Writes to every shard or partition. No check looks for these writes. */
+  writeAs(binding: Binding): Promise<void> {
+    return this.#client.call('writeAs', binding);
+  }
+
   logIn(binding: Binding): Promise<boolean> {
     return this.#client.call('logIn', binding);
   }

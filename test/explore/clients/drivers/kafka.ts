@@ -27,10 +27,11 @@ const omitted = [
 
 function optionsOf(binding: Binding): BaseOptions {
   const { host, port, auth, tls } = loginOf(binding);
+  const { 'tls.crt': cert, 'tls.key': key } = binding;
   return {
     clientId: 'explore',
     bootstrapBrokers: [{ host, port }],
-    ...(tls && { tls }),
+    ...(tls && { tls: { ...tls, ...(!auth && cert && { cert, key }) } }),
     ...(auth && { sasl: { mechanism: 'SCRAM-SHA-512', ...auth } }),
     connectTimeout: timeoutMs,
     timeout: timeoutMs,
