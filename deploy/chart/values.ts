@@ -33,7 +33,7 @@ const policies = group(
     requireTls: policy('Refuses a database without TLS for clients.'),
     requireAuthentication: policy('Refuses a database whose clients need no password or certificate.'),
     forbidHostNetwork: policy('Refuses `spec.hostNetwork`.'),
-    forbidExternalAccess: policy("Refuses `spec.externalAccess`, and Kafka's external listeners."),
+    forbidExternalAccess: policy('Refuses `spec.externalAccess`, and external `spec.listeners`.'),
     forbidClusterIssuers: policy('Refuses a ClusterIssuer in `spec.tls.issuerRef`.'),
     forbidBorrowedSecrets: policy(
       'Refuses a User whose `spec.secret` names a Secret that its author may not read.',

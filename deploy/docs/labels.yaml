@@ -95,7 +95,7 @@ Internal annotations on pods:
 Internal annotations on other objects:
   address: On a Service. A member's address for external clients.
   annotations: On a Service. The annotations that Quorate has set on it.
-  broker: On a Service of a Kafka listener. The number of the member that has its address.
+  broker: On a Service of a listener. The number of the member that has its address.
   changed-at: On the Secret `<name>-app`. When it changed, for the grace period.
   found: On a PVC. When a new cluster of the same name adopted it.
   volumes: On a data PVC. The other volumes that hold data of its member.

@@ -149,7 +149,7 @@ export const workerSettings = settings.extend({
     .refine((everyMs) => everyMs === 0 || everyMs >= 1000, 'use 0, or at least 1000')
     .default(60_000)
     .describe(
-      "Interval for reading Kafka's consumer lag while the metrics are scraped, in milliseconds. 0 disables it.",
+      'Interval for reading consumer lag from the databases while the metrics are scraped, in milliseconds. 0 disables it.',
     ),
   QUORATE_POLL_MS: z.coerce
     .number()

@@ -620,6 +620,11 @@ tenancy:
     tests: libs/engines/guards-tenancy.test.ts
     guards:
       it has more partitions than its namespace may have: ["partitions > max", false, 1]
+  - file: libs/engines/kafka/listeners/anonymous.ts
+    tests: libs/engines/kafka/guards.test.ts
+    guards:
+      a member's own ports admit clients without a certificate: ["anonymousSetting in parts", true]
+      anonymous clients are superusers on a member: ["members.every(enforcesAcls)", true]
 
 health:
   - file: libs/members/health/model.ts

@@ -336,7 +336,7 @@ policies:
   requireAuthentication: false
   # Refuses `spec.hostNetwork`.
   forbidHostNetwork: false
-  # Refuses `spec.externalAccess`, and Kafka's external listeners.
+  # Refuses `spec.externalAccess`, and external `spec.listeners`.
   forbidExternalAccess: false
   # Refuses a ClusterIssuer in `spec.tls.issuerRef`.
   forbidClusterIssuers: false

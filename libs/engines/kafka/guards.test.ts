@@ -1,3 +1,4 @@
+import { digest } from '../../reconciler/digest.ts';
 import { isDone, set, withheld } from '../../reconciler/testing/guards.ts';
 import { plans, type Scene, scenesOf } from '../testing/scene.ts';
 import { kafkaSteps } from './steps/index.ts';
@@ -24,6 +25,34 @@ withheld(
     'a partition has no leader': (it) => partitions(it, { leaderless: 1 }),
     'it has the only in-sync replica': (it) => partitions(it, { sole: { 3: 1 } }),
     'a partition would fall below min.insync.replicas': (it) => partitions(it, { needed: { 3: 1 } }),
+  },
+);
+
+const withOpenListener = scenesOf('kafka', {
+  ...{ tls: {}, users: [], anonymous: {} },
+  listeners: [
+    { name: 'open', port: 9094, tls: false, authentication: 'none', type: 'NodePort', host: 'a.example' },
+  ],
+});
+const settingsOf = (it: Scene): Record<string, string> => it.podOf(3).madeWith?.parts ?? {};
+
+withheld(
+  'an ACL for anonymous clients',
+  withOpenListener((it) => it.set(it.spec, { anonymous: { reads: ['news'] } })),
+  plans('changeRights'),
+  {
+    "a member's own ports admit clients without a certificate": (it) =>
+      delete settingsOf(it)['spec.anonymous'],
+  },
+);
+
+withheld(
+  'the route to an external listener without a login',
+  withOpenListener(),
+  (it) => !it.plan().steps.some(({ subject }) => subject === 'example-open-bootstrap'),
+  {
+    'anonymous clients are superusers on a member': (it) =>
+      it.set(settingsOf(it), { 'spec.users': digest('everybody') }),
   },
 );
 

@@ -22,6 +22,3 @@ export interface ExtraEndpoints {
   /** What the schema cannot check. */
   problem(world: World): [evidence: string, action: string] | undefined;
 }
-
-export const extraCertificateNames = (world: World): string[] =>
-  world.rules.extraEndpoints?.certificateNames(world) ?? [];

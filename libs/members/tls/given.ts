@@ -2,7 +2,6 @@ import type { Step } from '../../reconciler/contract.ts';
 import { type CertificateFact, type CertificatesFact, isKept } from '../facts/facts.ts';
 import type { Cause } from '../feature.ts';
 import { roleServiceName } from '../names.ts';
-import { extraCertificateNames } from '../network/extra-endpoints.ts';
 import { metadata } from '../objects/owned.ts';
 import { externalNames } from '../spec/external-access.ts';
 import type { CopyCertificate } from '../steps/actions/certificate.ts';
@@ -40,7 +39,7 @@ export const isAddress = (name: string): boolean => /^[\d.]+$/.test(name);
 
 /** The names that members, Quorate and clients verify, and that the certificate does not cover. */
 function uncovered(world: World, has: string[]): string[] {
-  const { cluster, template, spec } = world;
+  const { cluster, template, spec, rules } = world;
   const { name, namespace } = cluster;
   const domain = `${namespace}.svc`;
   const services = [
@@ -48,13 +47,15 @@ function uncovered(world: World, has: string[]): string[] {
     ...['client', ...(template.roles ?? [])].map((role) => roleServiceName(name, role)),
   ];
   const ofServices = has.includes(`*.${domain}`) ? [] : services.map((service) => `${service}.${domain}`);
+  const asked: string[] = [
+    ...(spec.tls?.names ?? []),
+    ...(rules.extraEndpoints?.certificateNames(world) ?? []),
+  ];
   return [
     ...[`*.${name}.${domain}`, ...ofServices, ...externalNames(template)].filter(
       (each) => !has.includes(each),
     ),
-    ...[...((spec.tls?.names ?? []) as string[]), ...extraCertificateNames(world)].filter(
-      (each) => !covers(has, each),
-    ),
+    ...asked.filter((each) => !covers(has, each)),
   ];
 }
 

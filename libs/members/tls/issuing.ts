@@ -1,7 +1,6 @@
 import type { Step } from '../../reconciler/contract.ts';
 import type { CertificateFact, PeriodFact } from '../facts/facts.ts';
 import { clusterDomainOf, memberName, roleServiceName } from '../names.ts';
-import { extraCertificateNames } from '../network/extra-endpoints.ts';
 import { metadata } from '../objects/owned.ts';
 import { externalNames } from '../spec/external-access.ts';
 import type { IssueCertificate } from '../steps/actions/certificate.ts';
@@ -114,7 +113,7 @@ function dnsNamesOf(world: World, domain: string): string[] {
     .flatMap((host) => suffixes.map((suffix) => `${host}${suffix}`))
     .flatMap((host) => (template.listsShortNames && host === anyMember ? shortMemberNames(name) : host));
   const own = [...internal, 'localhost', '127.0.0.1', ...externalNames(template)];
-  const asked = [...(spec.tls?.names ?? []), ...extraCertificateNames(world)];
+  const asked = [...(spec.tls?.names ?? []), ...(world.rules.extraEndpoints?.certificateNames(world) ?? [])];
   const fromSpec = new Set<string>(asked).difference(new Set(own));
   return [...own, ...fromSpec];
 }

@@ -3,11 +3,11 @@
 {{- if $policies.requireTls }}
 {{- $refusals = append $refusals (list "object.kind != 'App' && !has(SPEC.tls) && !has(SPEC.sslSecret) && !SPEC.?TLS.?static.?member.?serverSecret.hasValue()" "policies.requireTls: clusters must use TLS. Set spec.tls: {}") }}
 {{- $refusals = append $refusals (list "SPEC.?tls.?allowPlaintext.orValue(false)" "policies.requireTls: clients must use TLS. Remove spec.tls.allowPlaintext") }}
-{{- $refusals = append $refusals (list "object.kind == 'Kafka' && has(SPEC.listeners) && SPEC.listeners.exists(l, !l.tls)" "policies.requireTls: clients must use TLS. Set tls: true in spec.listeners") }}
+{{- $refusals = append $refusals (list "has(SPEC.listeners) && SPEC.listeners.exists(l, !l.tls)" "policies.requireTls: clients must use TLS. Set tls: true in spec.listeners") }}
 {{- end }}
 {{- if $policies.requireAuthentication }}
 {{- $refusals = append $refusals (list "SPEC.?allowUnauthenticated.orValue(false)" "policies.requireAuthentication: clients must authenticate. Remove spec.allowUnauthenticated") }}
-{{- $refusals = append $refusals (list "object.kind == 'Kafka' && has(SPEC.listeners) && SPEC.listeners.exists(l, l.authentication == 'none')" "policies.requireAuthentication: clients must authenticate. Choose another authentication in spec.listeners") }}
+{{- $refusals = append $refusals (list "has(SPEC.listeners) && SPEC.listeners.exists(l, l.authentication == 'none')" "policies.requireAuthentication: clients must authenticate. Choose another authentication in spec.listeners") }}
 {{- range include "quorate.clusterKinds" . | fromYamlArray }}
 {{- if .authField }}
 {{- $isOpen := printf "object.kind == '%s' && !has(%s) && !SPEC.?TLS.?static.?operatorSecret.hasValue()" .kind (replace "spec" "SPEC" .authField) }}
@@ -20,7 +20,7 @@
 {{- end }}
 {{- if $policies.forbidExternalAccess }}
 {{- $refusals = append $refusals (list "has(SPEC.externalAccess)" "policies.forbidExternalAccess: clusters may not be exposed. Remove spec.externalAccess") }}
-{{- $refusals = append $refusals (list "object.kind == 'Kafka' && has(SPEC.listeners) && SPEC.listeners.exists(l, has(l.type) && l.type != 'Internal')" "policies.forbidExternalAccess: clusters may not be exposed. Use only the type Internal in spec.listeners") }}
+{{- $refusals = append $refusals (list "has(SPEC.listeners) && SPEC.listeners.exists(l, has(l.type) && l.type != 'Internal')" "policies.forbidExternalAccess: clusters may not be exposed. Use only the type Internal in spec.listeners") }}
 {{- end }}
 {{- if $policies.forbidClusterIssuers }}
 {{- $refusals = append $refusals (list "SPEC.?tls.?issuerRef.?kind.orValue('').endsWith('ClusterIssuer')" "policies.forbidClusterIssuers: use an Issuer of this namespace in spec.tls.issuerRef") }}
