@@ -67,7 +67,7 @@ test('a plan names the clients that a changed or removed listener cuts off', asy
   await scenario.settle();
   const added = await summaryOfEdit(scenario, { listeners: [plain, { ...plain, name: 'more', port: 9100 }] });
   assert.deepEqual([added['Restarts']?.[0], added['Clients']], ['3', undefined]);
-  for (const listeners of [null, [{ ...plain, port: 9100 }]]) {
+  for (const listeners of [[], [{ ...plain, port: 9100 }]]) {
     const { Clients = '' } = await summaryOfEdit(scenario, { listeners });
     assert.match(Clients, /^those of example-plain-bootstrap are cut off/);
   }
