@@ -26,6 +26,11 @@ test('a partition whose replicas are lost does not block the others', () => {
   );
 });
 
+test('a replicated partition without a leader takes no writes, whatever its ISR lists', () => {
+  const leaderless = { ...partition('a', [4, 5, 6], [4, 5, 6]), leader: undefined };
+  assert.equal(partitionsFact([leaderless], [7, 8], () => 2).unwritable, 1);
+});
+
 test('the number of voters maximizes fault tolerance', () => {
   assert.deepEqual([1, 2, 3, 4, 5, 6, 50].map(votersFor), [1, 2, 3, 3, 5, 5, 5]);
 });

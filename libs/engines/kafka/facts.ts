@@ -180,8 +180,8 @@ export function partitionsFact(
   const unwritable = partitions.filter(
     (each) =>
       each.copies.length > 1 &&
-      each.inSync.length < each.copies.length &&
-      (!hasLeader(each) || each.inSync.length < minOf(each.topic)),
+      (!hasLeader(each) ||
+        (each.inSync.length < each.copies.length && each.inSync.length < minOf(each.topic))),
   ).length;
   return {
     ...(unwritable > 0 && { unwritable }),
