@@ -23,17 +23,17 @@ import { type AuthMode, usersPort } from './users-listener.ts';
 
 type World = AnyWorld<KafkaSpec, KafkaMemberStatus> & { facts: KafkaFacts };
 
-const setting = 'spec.users';
+export const authSetting = 'spec.users';
 
 /** `undefined` if authentication is off. */
 export const authModeOf = ({ settings }: Pick<Template, 'settings'>): AuthMode | undefined =>
-  settings?.[setting] as AuthMode | undefined;
+  settings?.[authSetting] as AuthMode | undefined;
 
 /** Each member's current mode. A pod records a digest of each setting that it was made with. Pods without that record are left out. */
 const currentAuthModes = ({ pods }: World): (AuthMode | undefined)[] =>
   pods.flatMap(({ madeWith }) =>
     madeWith
-      ? [(['users', 'everybody'] as const).find((each) => madeWith.parts[setting] === digest(each))]
+      ? [(['users', 'everybody'] as const).find((each) => madeWith.parts[authSetting] === digest(each))]
       : [],
   );
 
@@ -47,8 +47,10 @@ function nextAuthMode(world: World, present: (AuthMode | undefined)[]): AuthMode
   if (wanted && !template.tls.members.isOnly) return 'everybody';
   // A new cluster has no clients to wait for. If a member has the final mode, step 3 has begun.
   if (!notes?.formed || present.includes(wanted)) return present.includes(opposite) ? 'everybody' : wanted;
-  // With no pods, the Service shows whether clients could still use the old port.
-  const isOldPortExposed = services.some(({ shape }) => shape.includes(`:${portBefore(spec)}>`));
+  // With no pods, the Service shows whether clients could still use the old port. Its name counts, because the port for client
+  // certificates has the same number, and so may a listener's.
+  const oldPort = new RegExp(`\\b(tls|before):${portBefore(spec)}>`);
+  const isOldPortExposed = services.some(({ shape }) => oldPort.test(shape));
   if (present.length === 0) return isOldPortExposed ? 'everybody' : wanted;
   // `isKnown`: applications have had time to read the new connection details. If both authentication and TLS are being disabled,
   // the restart for TLS covers this change.
@@ -79,7 +81,7 @@ export function withUsers<Where extends World>(world: Where): Where {
     template: {
       ...template,
       ...(config && { config: { ...config, text: withoutPassword(config.text) } }),
-      ...(mode && { settings: { ...settings, [setting]: mode } }),
+      ...(mode && { settings: { ...settings, [authSetting]: mode } }),
       ...(template.users?.some(({ clientCertificate }) => clientCertificate) && {
         mutualTlsPort: tlsPorts.client,
       }),

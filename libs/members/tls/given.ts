@@ -22,7 +22,7 @@ import type { World } from '../world.ts';
  */
 
 /** Whether a certificate with these names is valid for `name`, literally or through a wildcard. */
-const covers = (names: string[], name: string): boolean =>
+export const covers = (names: string[], name: string): boolean =>
   names.includes(name) || (!isAddress(name) && names.includes(name.replace(/^[^.]+/, '*')));
 
 /**
@@ -38,18 +38,24 @@ export const lists = (names: string[], name: string, cluster: string): boolean =
 export const isAddress = (name: string): boolean => /^[\d.]+$/.test(name);
 
 /** The names that members, Quorate and clients verify, and that the certificate does not cover. */
-function uncovered({ cluster: { name, namespace }, template, spec }: World, has: string[]): string[] {
+function uncovered(world: World, has: string[]): string[] {
+  const { cluster, template, spec, rules } = world;
+  const { name, namespace } = cluster;
   const domain = `${namespace}.svc`;
   const services = [
     name,
     ...['client', ...(template.roles ?? [])].map((role) => roleServiceName(name, role)),
   ];
   const ofServices = has.includes(`*.${domain}`) ? [] : services.map((service) => `${service}.${domain}`);
+  const asked: string[] = [
+    ...(spec.tls?.names ?? []),
+    ...(rules.extraEndpoints?.certificateNames(world) ?? []),
+  ];
   return [
     ...[`*.${name}.${domain}`, ...ofServices, ...externalNames(template)].filter(
       (each) => !has.includes(each),
     ),
-    ...((spec.tls?.names ?? []) as string[]).filter((each) => !covers(has, each)),
+    ...asked.filter((each) => !covers(has, each)),
   ];
 }
 

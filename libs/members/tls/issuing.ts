@@ -102,7 +102,8 @@ const isRenewalDue = ({ fromMs, untilMs }: PeriodFact, nowMs: number): boolean =
  * The names of all members and Services, in each form that a client in Kubernetes may use. A member verifies a peer through the
  * headless Service's name, because not every Kubernetes cluster has reverse DNS.
  */
-function dnsNamesOf({ cluster, template, spec }: World, domain: string): string[] {
+function dnsNamesOf(world: World, domain: string): string[] {
+  const { cluster, template, spec } = world;
   const { name, namespace } = cluster;
   const roles = ['client', ...(template.roles ?? []), ...(template.otherServices ?? [])];
   const anyMember = `*.${name}`;
@@ -112,7 +113,8 @@ function dnsNamesOf({ cluster, template, spec }: World, domain: string): string[
     .flatMap((host) => suffixes.map((suffix) => `${host}${suffix}`))
     .flatMap((host) => (template.listsShortNames && host === anyMember ? shortMemberNames(name) : host));
   const own = [...internal, 'localhost', '127.0.0.1', ...externalNames(template)];
-  const fromSpec = new Set<string>(spec.tls?.names).difference(new Set(own));
+  const asked = [...(spec.tls?.names ?? []), ...(world.rules.extraEndpoints?.certificateNames(world) ?? [])];
+  const fromSpec = new Set<string>(asked).difference(new Set(own));
   return [...own, ...fromSpec];
 }
 
