@@ -7,6 +7,7 @@ import { addAdopt } from './commands/adopt.ts';
 import { addApply } from './commands/apply.ts';
 import { addBackup } from './commands/backup.ts';
 import { addCompletion, completionLines } from './commands/completion.ts';
+import { addConvert } from './commands/convert.ts';
 import { addCrd } from './commands/crd.ts';
 import { addDaily } from './commands/daily.ts';
 import { addDemote } from './commands/demote.ts';
@@ -60,6 +61,7 @@ export function createProgram(isPlugin = false): Command {
   addUpgrade(program);
   addDaily(program);
   addAdopt(program);
+  addConvert(program);
   addPromote(program);
   addDemote(program);
   addReplace(program);

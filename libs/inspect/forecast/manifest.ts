@@ -52,13 +52,17 @@ export function parseManifests(
   return { manifests, others: othersThan(manifests, objects, file, engines) };
 }
 
+/** All documents of a file, and the items of its lists. */
+export const readDocuments = async (file: string): Promise<unknown[]> =>
+  documentsIn(await readText(file), file).flatMap(itemsOf);
+
 /** Like `readManifests`, and also reads the objects that name a cluster. */
 export async function readProposals(
   file: string,
   namespace: string,
   engines: readonly Engine[],
 ): Promise<{ proposals: Proposal[]; others: string[] }> {
-  const objects = documentsIn(await readText(file), file).flatMap(itemsOf);
+  const objects = await readDocuments(file);
   const proposals: Proposal[] = objects.flatMap((object) => manifestOf(object, namespace, engines));
   for (const object of objects as KubeObject[]) {
     const named = clusterNamedBy(object, namespace, engines);
