@@ -25,9 +25,10 @@ function rulesFor(more: string[] = [], keys = ['shop:*']): string[] {
 const harmless = new RegExp(
   `^(${[
     'asking|auth|dbsize|discard|echo|exec|hello|info|lolwut|multi|ping|quit|readonly|readwrite|reset|select|unwatch',
+    'time|role|lastsave|acl\\|(whoami|cat|genpass)',
     'wait|waitaof|[ps]?(un)?subscribe|s?publish|command(\\|.*)?',
     'client\\|(caching|capa|getname|getredir|help|id|import-source|info|no-touch|reply|setinfo|setname|trackinginfo)',
-    'cluster\\|(info|keyslot|nodes|shards|slots)|function\\|(dump|help|list)|script\\|(exists|help|load|show)',
+    'cluster\\|(info|keyslot|myid|nodes|shards|slots)|function\\|(dump|help|list)|script\\|(exists|help|load|show)',
   ].join('|')})$`,
 );
 
@@ -102,6 +103,24 @@ test('Redis', async (t) => {
       allowed.filter((name) => !harmless.test(name)),
       [],
     );
+  });
+
+  await t.test('a user gets the harmless commands, and keeps its connection when it does', async () => {
+    const lines = ['TIME', 'ROLE', 'LASTSAVE', 'ACL WHOAMI', 'ACL CAT', 'ACL GENPASS', 'SUNSUBSCRIBE news'];
+    const added = /^\+(time|role|lastsave|acl\|.*|cluster\|myid|s(un)?subscribe)$/;
+    for (const access of ['read', 'readWrite'] as const) {
+      const { rules = [] } = withAclRules({ name: '', secret: '', access });
+      await setRules(rules.filter((rule) => !added.test(rule)));
+      const user = await logIn();
+      await assert.rejects(user.time(), /NOPERM/);
+      await setRules(rules);
+      for (const line of lines) {
+        const [name = '', ...words] = line.split(' ');
+        await user.call(name, ...words);
+      }
+      await assert.rejects(user.call('ACL', 'USERS'), /NOPERM/);
+      await assert.rejects(user.call('CLIENT', 'LIST'), /NOPERM/);
+    }
   });
 
   await t.test('tracking can be allowed, and ends with that right', async () => {

@@ -59,13 +59,25 @@ export const tenantRules: TenantRules = {
 };
 
 const commands: Record<z.infer<typeof accessLevel>, string> = {
-  read: '+@read +subscribe +psubscribe +unsubscribe +punsubscribe',
+  read: '+@read +subscribe +psubscribe +unsubscribe +punsubscribe +ssubscribe +sunsubscribe',
   readWrite: '+@read +@write +@pubsub +@scripting',
 };
 
 /** Clients need INFO and the slot map to connect. */
 const forAll =
   '+@connection +@transaction -@dangerous +info +cluster|slots +cluster|shards +cluster|nodes +cluster|info +cluster|keyslot';
+
+/**
+ * Redis has these in no category that a user gets, or counts them as dangerous. They change nothing, and show no key, channel or other
+ * client. Sentinel clients send ROLE to the server that they were given.
+ */
+const harmless = '+time +role +lastsave +acl|whoami +acl|cat +acl|genpass +cluster|myid';
+
+/** Rules for commands that not every server has. */
+export const optionalRules: string[] = [
+  ...sharedCommands.map((command) => `-${command}`),
+  ...['+ssubscribe', '+sunsubscribe'],
+];
 
 /** Redis refuses a pattern after `*`. */
 const selecting = (sign: string, some: string[] = ['*']): string[] =>
@@ -82,7 +94,7 @@ export const withAclRules = ({
   rules: [
     ...selecting('~', keys),
     ...selecting('&', channels),
-    ...`${commands[access]} ${forAll}`.split(' '),
+    ...`${commands[access]} ${forAll} ${harmless}`.split(' '),
     ...rules,
   ],
 });

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import type { Redis } from 'ioredis';
-import { markerOf, sharedCommands, userOfMarker } from '../users.ts';
+import { markerOf, optionalRules, userOfMarker } from '../users.ts';
 
 /** ACL users on one server. Redis does not replicate them. */
 
@@ -30,12 +30,12 @@ async function changeUser(redis: Redis, name: string, commands: string[][], mark
   await transact(redis, [...commands, ...deletions, ['config', 'REWRITE']]);
 }
 
-/** Redis refuses a rule that names an unknown command, and not every server has all of `sharedCommands`. */
-async function withoutUnknownDenials(redis: Redis, rules: string[]): Promise<string[]> {
-  const denied = sharedCommands.filter((command) => rules.includes(`-${command}`));
-  if (denied.length === 0) return rules;
-  const found = (await redis.call('COMMAND', 'INFO', ...denied)) as unknown[];
-  const unknown = denied.filter((_, index) => found[index] === null).map((command) => `-${command}`);
+/** Redis refuses a rule that names an unknown command. */
+async function withoutUnknownCommands(redis: Redis, rules: string[]): Promise<string[]> {
+  const optional = optionalRules.filter((rule) => rules.includes(rule));
+  if (optional.length === 0) return rules;
+  const found = (await redis.call('COMMAND', 'INFO', ...optional.map((rule) => rule.slice(1)))) as unknown[];
+  const unknown = optional.filter((_, index) => found[index] === null);
   return rules.filter((rule) => !unknown.includes(rule));
 }
 
@@ -70,7 +70,7 @@ async function mayLoseRight(redis: Redis, name: string, rules: string[]): Promis
  * user that may have lost one is disconnected.
  */
 export async function setUser(redis: Redis, { name, passwords, version, rules }: AclUser): Promise<void> {
-  const known = await withoutUnknownDenials(redis, rules);
+  const known = await withoutUnknownCommands(redis, rules);
   const hashes = passwords.map((each) => `#${createHash('sha256').update(each).digest('hex')}`);
   const marker = markerOf(name, version);
   const commands = [
