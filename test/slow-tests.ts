@@ -17,10 +17,12 @@ export const slowTests: string[] = [
   'test/copies/mysql-joining.test.ts',
   'test/copies/mysql-partial.test.ts',
   'test/copies/postgres-partial.test.ts',
+  'test/copies/redis-sentinel-adoption.test.ts',
   'test/integration/locked-members.test.ts',
   'test/integration/mongodb-pitr.test.ts',
   'test/integration/redis-backup.test.ts',
   'test/integration/redis-lost-shard.test.ts',
+  'test/integration/redis-sentinel.test.ts',
   'test/integration/redis-tls.test.ts',
   // Outside engines under a whole operator. test/compat checks their contract.
   'test/integration/example-engine.test.ts',

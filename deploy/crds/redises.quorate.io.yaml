@@ -66,8 +66,35 @@ spec:
                   format: int32
                 replicaService:
                   description: "With one shard: adds the Service <name>-replica, which leads to the ready replicas. Reads may
-                    lag."
+                    lag. Defaults to true with spec.sentinel."
                   type: boolean
+                sentinel:
+                  type: object
+                  properties:
+                    masterName:
+                      default: mymaster
+                      description: The name by which clients ask for the primary.
+                      type: string
+                      pattern: ^[\w.:@/-]{1,100}$
+                    password:
+                      description: Requires clients to log in to Sentinel. Without it, they need no login, and any is accepted.
+                      type: object
+                      properties:
+                        secret:
+                          description: Secret with the password in the key "password". If unset, it is that of spec.password.
+                          type: string
+                          minLength: 1
+                        secretKey:
+                          description: The key of that Secret, in place of "password".
+                          type: string
+                          pattern: ^[-._a-zA-Z0-9]{1,253}$
+                    resources:
+                      description: Requests and limits of the container sentinel.
+                      type: object
+                      properties: {}
+                      x-kubernetes-preserve-unknown-fields: true
+                  description: "With one shard: each member answers Sentinel clients on port 26379. Quorate still decides every
+                    failover. A change restarts the members."
                 storage:
                   default:
                     size: 10Gi

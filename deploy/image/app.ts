@@ -20,7 +20,7 @@ const repository = dirname(dirname(dirname(fileURLToPath(import.meta.url))));
 
 export const services = ['watcher', 'worker', 'observer'];
 
-const programs = [...services, 'operator', 'backup', 'cli', 'console', 'node-agent'];
+const programs = [...services, 'operator', 'backup', 'companion', 'cli', 'console', 'node-agent'];
 const sources = ['package.json', 'LICENSE', 'libs', ...programs.map((name) => `services/${name}`)];
 /** Test support and local tooling, which the image omits. */
 const notOurs =

@@ -1,10 +1,11 @@
 import { globSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** Backup pods load these on first use. One that is not in the compile cache starts Node's type stripper, which costs seconds of CPU. */
+/** Backup pods and companions load these on first use. One that is not in the compile cache starts Node's type stripper, which costs seconds of CPU. */
 const loadedLater = [
   'libs/engines/*/{backup,contents,source}/index.ts',
   'libs/engines/*/contents.ts',
+  'libs/engines/*/*/companion.ts',
   'libs/store/{azure,folder,gcs,s3}.ts',
   'services/backup/cipher.ts',
 ];

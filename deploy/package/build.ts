@@ -49,7 +49,11 @@ for (const [old, current] of Object.entries(movedModules)) {
 
 write('dist/package.json', JSON.stringify({ version, type: 'module' }));
 // What the sandbox mounts as /app in place of Quorate's image, see `ownImage`.
-write('dist/app/services/backup/main.ts', "import '/node_modules/quorate/dist/services/backup/main.js';\n");
+for (const name of ['backup', 'companion'])
+  write(
+    `dist/app/services/${name}/main.ts`,
+    `import '/node_modules/quorate/dist/services/${name}/main.js';\n`,
+  );
 
 function write(path: string, text: string): void {
   mkdirSync(dirname(path), { recursive: true });

@@ -11,6 +11,7 @@ import type { MetricsSource } from './monitoring/source.ts';
 import type { Cluster, ClusterName } from './names.ts';
 import type { PvcSpec } from './objects/made-with.ts';
 import type { VersionCheck } from './objects/version-check.ts';
+import type { SourceCompanion } from './source/job.ts';
 import type { SourceTask } from './source/pod.ts';
 import type { ClusterBackup } from './spec/backup.ts';
 import type { Durability } from './spec/durability.ts';
@@ -134,6 +135,8 @@ export interface Rules<Spec = any, MemberStatus = any, Start = any> {
     program?: string;
     /** What the source pod must know of the spec. No secrets. A change restarts that pod. */
     settings?(spec: Spec): Record<string, unknown>;
+    /** For an adoption: how that pod reaches the server of the source whose place `Template.companion` takes. */
+    companion?(spec: Spec): SourceCompanion | undefined;
     /** Work for that pod while it follows no source. The engine then observes it with `observeSourcePod`. */
     ownTask?(world: World): SourceTask | undefined;
   };
@@ -176,6 +179,11 @@ export interface Template {
   paused: boolean;
   /** Listening ports by name. Clients connect to `client`. */
   ports: { client: number; [port: string]: number };
+  /**
+   * A sidecar from Quorate's image that clients connect to, see provision/companion.ts. `name` is that of the container and of its
+   * port. Only a built-in engine can have one. Name its spec field in `podFields`, and add it to `settings`.
+   */
+  companion?: { name: string; port: number } | undefined;
   /**
    * Roles such as `primary`. Each gets a Service `<cluster>-<role>` that selects by label, see objects/role-labels.ts.
    * The first role accepts writes.
@@ -308,6 +316,15 @@ export interface NewMember<Spec, Start> {
   restoreAskedAtMs?: number | undefined;
 }
 
+export interface CompanionProcess {
+  /** For its program, see libs/engines/companions.ts. No secrets. */
+  settings: object;
+  /** Secrets to mount, by directory. `files` has the key of each file. The Secret and its keys may be missing. */
+  secrets: Record<string, { name: string; files: Record<string, string> }>;
+  /** As in a container. */
+  resources?: object | undefined;
+}
+
 export interface MemberProcess {
   /** Defaults to the image's command. */
   command?: string[];
@@ -342,6 +359,8 @@ export interface MemberProcess {
   fromSnapshot?: [script: string, ...args: string[]];
   /** An init container of another image, with the data volume. */
   prepare?: { image: string; command: string[] };
+  /** For `Template.companion`. */
+  companion?: CompanionProcess;
   /** The `preStop` hook. */
   beforeEnd?: string[];
   /** The termination grace period. */

@@ -6,6 +6,11 @@ export interface AdoptionDriver {
   /** Matches the last part of an image's repository. */
   images: RegExp;
   port: number;
+  /**
+   * Another server that clients use may run in each pod of the source, on this port. The members' companion takes its place. `open`
+   * takes back what the fence did to one of them, for a caller that cannot give the fence a route to all.
+   */
+  companion?: { port: number; open(server: SourceServer): Promise<void> };
   /** The administrator's possible logins, the likeliest first. Variables apply only at the first start, so each is tried. */
   logins(container: SourceContainer): Promise<Login[]>;
   /** Runs in the CLI, and changes nothing. Resolves with `undefined` if the server refuses the login. */
@@ -13,7 +18,7 @@ export interface AdoptionDriver {
   /** As `Rules.source.settings`, so that the CLI can run the session's check. */
   settings?(spec: never): Record<string, unknown>;
   /** Sends no request. The signal closes its connections. */
-  fence(link: Pick<SourceLink, 'server' | 'signal'>): Fence;
+  fence(link: Pick<SourceLink, 'server' | 'companion' | 'signal'>): Fence;
   /**
    * Why another pod of the source's workloads may have data that the source lacks, e.g. "it takes writes". It changes nothing.
    * Without it, a source must be a single pod.
@@ -83,6 +88,8 @@ export interface Surveying {
   server: SourceServer;
   login: Login;
   container: SourceContainer;
+  /** Set if a container of the pod has the port of `AdoptionDriver.companion`. */
+  companion?: { logins: Login[]; serverFor(login: Login): SourceServer } | undefined;
   /** Of the new cluster. */
   name: string;
   /** The user agrees to one restart of the source. */
@@ -98,6 +105,8 @@ export interface Survey {
   /** The product and its version, for people. */
   server: string;
   dataBytes: number;
+  /** The login that `Surveying.companion` has accepted. */
+  companionLogin?: Login | undefined;
   /** Why it takes a dump, and what would avoid that. Absent for an online move. */
   whyDump?: string | undefined;
   /** An online move restarts the source once. */

@@ -27,6 +27,8 @@ export interface SourceServer {
 export interface SourceLink {
   /** Absent for a standby that has only the archive. */
   server?: SourceServer | undefined;
+  /** For an adoption: the other server in the source's pod, see `AdoptionDriver.companion`. */
+  companion?: SourceServer | undefined;
   /** The source's archived log from this position on. It waits for more, and never ends. */
   archive?: ((from: LogPosition) => AsyncIterable<LogBlock>) | undefined;
   isStandby: boolean;

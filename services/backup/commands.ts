@@ -22,9 +22,16 @@ import {
   verifyJob,
 } from '../../libs/members/backup/job.ts';
 import { reportFile, reportFolder, snapshotReport } from '../../libs/members/backup/snapshots/protocol.ts';
-import { order, orderFolder, type SourceReport, sourceJob } from '../../libs/members/source/job.ts';
+import {
+  companionFolder,
+  order,
+  orderFolder,
+  type SourceReport,
+  sourceJob,
+} from '../../libs/members/source/job.ts';
 import { readAs } from '../../libs/members/state/annotation.ts';
 import type { LogPosition } from '../../libs/reconciler/backup.ts';
+import type { SourceServer } from '../../libs/reconciler/source.ts';
 import { archiveLog, reportedProgress } from './archive-log.ts';
 import { chooseDrillTime, compareWithSource, readRestored } from './comparisons.ts';
 import { accessFor, jobAs, placeOf, sourceAccess, storeOf } from './environment.ts';
@@ -255,6 +262,12 @@ async function sourceOf(signal: AbortSignal): Promise<undefined> {
       return host === undefined
         ? undefined
         : { host, port, username, password, tls: tls ? { authority, mode } : undefined };
+    },
+    get companion(): SourceServer | undefined {
+      const { companion } = job;
+      if (!companion || !this.server) return undefined;
+      const password = entriesIn(companionFolder)[companion.secretKey ?? 'password'];
+      return { ...this.server, port: companion.port, username: undefined, password };
     },
     archive:
       place &&

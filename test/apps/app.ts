@@ -7,6 +7,8 @@ export interface App {
   packages: Packages;
   /** For a program that runs as an `App`: where its official image has each of the packages' files. */
   inImage?: Record<string, string>;
+  /** After the switchover, the primary's node loses power. So it runs alone, and under the node agent. */
+  losesNode?: true;
   /** Installs it into its databases, and starts it. It is never restarted. */
   start(place: Workplace): Promise<Work>;
 }

@@ -6,8 +6,10 @@ import { messageOf } from '../../libs/errors/catalogue.ts';
 import { createLimiter } from '../../libs/service/limiter.ts';
 import { createKubectl } from '../e2e/bench/kubectl.ts';
 import { openNodes, type Site } from '../explore/run/site.ts';
+import { inNamespace } from '../kubernetes/registry.ts';
 import { runProgram } from '../support/program.ts';
 import { type App, workAgain } from './app.ts';
+import { launcherApart, workThroughNodeLoss } from './lost-node.ts';
 import { listOf, readManifest, switchOver, untilReady } from './manifest.ts';
 import { install } from './packages.ts';
 import { restoreDatabases } from './restore.ts';
@@ -20,6 +22,7 @@ const all = globSync('deploy/examples/apps/*.yaml')
 const usage = `npm run test:apps -- [options] [NAME…]
 
 Runs third-party programs on the four nodes, each from its example and its binding Secret, through a switchover.
+The Sentinel clients also lose the primary's node.
   NAME          ${all.join(', ')}
   --parallel N  so many at once (default: 1)
   --install     only installs their packages
@@ -61,15 +64,30 @@ async function play(
   if (!keeps) await kubectl.feed('delete', listOf(namespaces), '--ignore-not-found');
   if (!keeps)
     cleanup.defer(async () => void (await kubectl.feed('delete', listOf(namespaces), '--wait=false')));
+  await kubectl.feed('apply', listOf(namespaces));
+  // Members may run a container of Quorate's image.
+  if (bench.kubernetes === 'real' && bench.pullSecret)
+    await kubectl.feed('apply', inNamespace(bench.pullSecret, name));
   await kubectl.feed('apply', listOf(objects));
   await untilReady(kubectl, objects);
-  const place = cleanup.use(new Workplace({ folder, packages, kubectl, namespace: name, dns }));
+  const launcher = app.losesNode ? await launcherApart(kubectl, name) : [];
+  const place = cleanup.use(new Workplace({ folder, packages, kubectl, namespace: name, dns, launcher }));
   const work = await app.start(place);
   const [before, after] = ['before', 'after'].map((word) => `${word}${Date.now()}`) as [string, string];
   assert.ok((await work(before)).includes(before), 'it does not have the record that it has stored');
   await switchOver(kubectl, objects);
   const records = await workAgain(work, after);
   assert.ok(records.includes(before) && records.includes(after), `after the switchover it has: ${records}`);
+  if (app.losesNode) {
+    await untilReady(kubectl, objects);
+    const lost = `lost${Date.now()}`;
+    const kept = await workThroughNodeLoss(kubectl, name, work, lost);
+    assert.ok(
+      [before, after, lost].every((each) => kept.includes(each)),
+      `after the node loss it has: ${kept}`,
+    );
+    await untilReady(kubectl, objects);
+  }
   if (restores) await restoreDatabases(kubectl, objects, work);
 }
 
@@ -79,7 +97,7 @@ await runProgram(
   async ({ names, parallel, install: onlyInstalls, keep = false, restore = false }) => {
     const site = onlyInstalls ? undefined : await openNodes();
     const limited = createLimiter(Number(parallel));
-    const results = names.map((name) =>
+    const playOne = (name: string): Promise<boolean> =>
       limited(async () => {
         const startedMs = performance.now();
         const took = () => `${name}, ${((performance.now() - startedMs) / 1000).toFixed(0)} s`;
@@ -93,8 +111,11 @@ await runProgram(
           );
           return false;
         }
-      }),
-    );
-    return (await Promise.all(results)).every(Boolean);
+      });
+    const alone: string[] = [];
+    for (const name of names) if ((await appOf(name)).losesNode) alone.push(name);
+    const results = await Promise.all(names.filter((name) => !alone.includes(name)).map(playOne));
+    for (const name of alone) results.push(await playOne(name));
+    return results.every(Boolean);
   },
 );

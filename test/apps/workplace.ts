@@ -27,9 +27,19 @@ export class Workplace implements Disposable {
   readonly packages: string;
   readonly #kubectl: Kubectl;
   readonly #namespace: string;
+  readonly #launcher: string[];
   readonly #running = new Set<ChildProcess>();
 
-  constructor(given: { folder: string; packages: string; kubectl: Kubectl; namespace: string; dns: string }) {
+  /** `launcher` runs the programs elsewhere. */
+  constructor(given: {
+    folder: string;
+    packages: string;
+    kubectl: Kubectl;
+    namespace: string;
+    dns: string;
+    launcher?: string[];
+  }) {
+    this.#launcher = given.launcher ?? [];
     [this.folder, this.packages] = [given.folder, given.packages];
     [this.#kubectl, this.#namespace] = [given.kubectl, given.namespace];
     this.write('resolv.conf', `nameserver ${given.dns}\nsearch cluster.local\noptions ndots:5\n`);
@@ -63,9 +73,10 @@ export class Workplace implements Disposable {
 
   /** Starts a program that runs until the end. */
   serve(command: string[], variables: Variables = {}): ChildProcess {
-    const [program = '', ...args] = [...resolvingBy(this.folder), ...command];
+    const [program = '', ...args] = [...this.#launcher, ...resolvingBy(this.folder), ...command];
     // It gets neither this machine's proxy nor its user's logins.
-    const env = { PATH: process.env['PATH'], HOME: this.folder, PYTHONUNBUFFERED: '1', ...variables };
+    const { PATH, KUBE_RUN, KUBE_CACHE } = process.env;
+    const env = { PATH, KUBE_RUN, KUBE_CACHE, HOME: this.folder, PYTHONUNBUFFERED: '1', ...variables };
     const child = spawn(program, args, { cwd: this.folder, env, detached: true });
     for (const output of [child.stdout, child.stderr])
       output.on('data', (text) => appendFileSync(join(this.folder, 'output.log'), text));

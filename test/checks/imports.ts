@@ -59,6 +59,7 @@ const mayImport: Record<string, string[]> = {
   'services/observer': ['libs'],
   'services/operator': ['libs', 'services/watcher', 'services/worker', 'services/observer'],
   'services/backup': ['libs'],
+  'services/companion': ['libs'],
   'services/node-agent': ['libs'],
   'services/cli/commands/ui.ts': ['libs', 'services/cli', 'services/console/server'],
   'services/cli': ['libs'],

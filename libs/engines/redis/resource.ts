@@ -25,6 +25,7 @@ import {
 import { versions } from '../versions.ts';
 import { ownUser } from './account.ts';
 import { checkForCache, checkForPrimary, checkForTls, checkSettings } from './config.ts';
+import { checkSentinel, sentinel } from './sentinel/spec.ts';
 import { user, users } from './users.ts';
 
 /** The Redis resource: a sharded Redis Cluster, or a single primary with replicas. */
@@ -71,8 +72,9 @@ const fields = z.object({
     .boolean()
     .optional()
     .describe(
-      'With one shard: adds the Service <name>-replica, which leads to the ready replicas. Reads may lag.',
+      'With one shard: adds the Service <name>-replica, which leads to the ready replicas. Reads may lag. Defaults to true with spec.sentinel.',
     ),
+  sentinel: sentinel.optional(),
   storage: storage
     .default({ size: '10Gi' })
     .describe('The PVC of each member. The data survives the loss of the pod.'),
@@ -103,6 +105,7 @@ const fields = z.object({
 
 export const redisSpec = fields
   .superRefine(checkTenants)
+  .superRefine(checkSentinel)
   .superRefine(checkAccess('default', RegExp(`^(${ownUser}|health)$`)))
   .superRefine((spec, context) => {
     if (spec.users?.length && !spec.password) {

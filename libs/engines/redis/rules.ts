@@ -21,11 +21,13 @@ import { configText, settingsOf, startOnly } from './config.ts';
 import type { RedisMemberStatus } from './facts.ts';
 import { health } from './health.ts';
 import { metrics } from './metrics.ts';
-import { busPort, clientPort, tlsPort } from './ports.ts';
+import { busPort, clientPort, sentinelPort, tlsPort } from './ports.ts';
 import { missedAfterSeconds, noPrimary } from './primary/facts.ts';
 import { primaryRole, replicaRole } from './primary/steps/plan.ts';
 import { maxMembers, type RedisSpec, redisResource } from './resource.ts';
-import { settingsOf as sourceSettingsOf } from './source/settings.ts';
+import { sentinelPodSettings, sentinelProcess } from './sentinel/pod.ts';
+import { hasReplicaService, sentinelName } from './sentinel/spec.ts';
+import { sourceSentinel, settingsOf as sourceSettingsOf } from './source/settings.ts';
 import { cacheMembersIn, redisState } from './state.ts';
 import { redisStep } from './steps/builder.ts';
 import { isCache, wantedNodes } from './topology.ts';
@@ -43,6 +45,7 @@ export const redisRules: Rules<RedisSpec, RedisMemberStatus, undefined> = {
   uid: 999,
   sizesMemory: true,
   metrics,
+  podFields: ['sentinel'],
   authField: 'spec.password',
   switchesOver: true,
   sessions: {},
@@ -74,7 +77,7 @@ export const redisRules: Rules<RedisSpec, RedisMemberStatus, undefined> = {
       (name) => after.get(name) === present.get(name) || (after.has(name) && !startOnly.has(name)),
     );
   },
-  source: { settings: sourceSettingsOf },
+  source: { settings: sourceSettingsOf, companion: sourceSentinel },
   process,
 };
 
@@ -101,8 +104,12 @@ function template(spec: RedisSpec): Template {
       text: configText({ ...config, ...(isStrict(spec) && { appendfsync: 'always' }) }),
     },
     ...(spec.shards === 1
-      ? { roles: [primaryRole, ...(spec.replicaService ? [replicaRole] : [])] }
+      ? { roles: [primaryRole, ...(hasReplicaService(spec) ? [replicaRole] : [])] }
       : { hasMemberAddresses: true }),
+    ...(spec.sentinel && {
+      companion: { name: sentinelName, port: sentinelPort },
+      settings: sentinelPodSettings(spec),
+    }),
     paths: ownPaths,
   };
 }
@@ -159,13 +166,9 @@ const inGroup = [
   ...['--repl-ping-replica-period', '1'],
 ];
 
-function process({
-  name,
-  number,
-  cluster,
-  spec,
-  template: { tls, externalAddress },
-}: NewMember<RedisSpec, undefined>): MemberProcess {
+function process(member: NewMember<RedisSpec, undefined>): MemberProcess {
+  const { name, number, cluster, spec } = member;
+  const { tls, externalAddress } = member.template;
   const isInGroup = spec.shards === 1;
   const primary = `${roleServiceName(cluster.name, primaryRole)}.${cluster.namespace}.svc`;
   // A node that sees unserved slots rejects every command, and a new node cannot redirect clients. A disconnected
@@ -212,6 +215,7 @@ function process({
     ],
     dataFolder: '/data',
     ...(files && { secrets: { [tlsFolder]: files.secret } }),
+    ...(spec.sentinel && { companion: sentinelProcess(member, spec.sentinel) }),
     beforeEnd: ['sh', '-c', untilSwitchover(askHealth(files ? withTls : ''))],
     readinessProbe: readinessBy(`${askHealth(files ? withTls : '')} ${isReady}`),
     // Redis logs an error for every TCP probe of its TLS port.

@@ -66,6 +66,8 @@ const serviceBefore = z.object({
   publishNotReadyAddresses: z.boolean(),
   /** The target of each port that leads to the database, by its number. */
   targetPorts: z.record(z.string(), z.union([z.number(), z.string()])),
+  /** Those of them that lead to the source's companion, each with its port in the pod. */
+  companionPorts: z.record(z.string(), z.number()).optional(),
   /** The pods that have a DNS name under it. */
   hosts: z.array(z.string()),
 });

@@ -27,7 +27,10 @@ function contentOf({ template }: World, { service, before }: Adopted) {
     names: before.hosts.length > 0 ? before.hosts.map((hostname) => ({ hostname })) : [{}],
     ports: service.ports
       .filter(({ port }) => port in before.targetPorts)
-      .map((each) => ({ name: each.name ?? '', port: template.ports.client })),
+      .map((each) => ({
+        name: each.name ?? '',
+        port: before.companionPorts?.[each.port] ?? template.ports.client,
+      })),
   };
 }
 

@@ -4,7 +4,7 @@ import { type KubeObject, labels, resourceTypes } from '../../kube/object.ts';
 import { labelsOf } from '../../reconciler/contract.ts';
 import type { Adopt } from '../spec/adoption.ts';
 import { foreignServiceOf, type OtherPod, workloadOf, workloadSpecOf } from './facts.ts';
-import { type Party, type Policy, peersOf, policyOf } from './network-policy.ts';
+import { type Party, type Policy, type Port, peersOf, policyOf } from './network-policy.ts';
 import { ipOf, livePods, type Reading } from './pods.ts';
 import type { Network } from './routes.ts';
 import { clusterOf } from './services.ts';
@@ -20,7 +20,8 @@ export interface Inspected {
   adopt: Adopt;
   workloads: [reference: string, KubeObject][];
   services: KubeObject[];
-  ports: { source: number; member: number };
+  /** `companion` is the same on both sides. */
+  ports: { source: number; member: number; companion?: number | undefined };
   /** Quorate's. Empty if it is not known, and `undefined` if Quorate runs outside Kubernetes. */
   workerNamespace: string | undefined;
   /** Leaves out the NetworkPolicies of other namespaces. */
@@ -157,11 +158,24 @@ function partiesOf(
       party,
     }));
   });
-  const names = workloads.flatMap(([, workload]) =>
-    Object.entries(workloadOf(workload).namedPorts).flatMap(([named, port]) =>
-      port === ports.source ? named : [],
+  const namedAtSource = (number: number): Port => ({
+    number,
+    names: workloads.flatMap(([, workload]) =>
+      Object.entries(workloadOf(workload).namedPorts).flatMap(([named, port]) =>
+        port === number ? named : [],
+      ),
     ),
-  );
+  });
+  const { companion } = ports;
+  const sourcePort = {
+    ...namedAtSource(ports.source),
+    ...(companion && { beside: namedAtSource(companion) }),
+  };
+  const memberPort = {
+    number: ports.member,
+    names: ['client'],
+    ...(companion && { beside: { number: companion } }),
+  };
   const unborn = { ...local, ip: sources[0]?.party.ip, isFuture: true } as const;
   const [ofMember, ofSourcePod] = futureLabels(asked, local.namespace);
   const ofWorker = { 'app.kubernetes.io/name': 'quorate', 'app.kubernetes.io/component': 'worker' };
@@ -170,8 +184,8 @@ function partiesOf(
   return {
     cluster: { engine, name, namespace: local.namespace },
     ownPolicy: networkPolicy && isIgnored ? {} : networkPolicy,
-    ...{ sources, sourcePort: { number: ports.source, names } },
-    ...{ member: { ...unborn, labels: ofMember }, memberPort: { number: ports.member, names: ['client'] } },
+    ...{ sources, sourcePort },
+    ...{ member: { ...unborn, labels: ofMember }, memberPort },
     sourcePod: { ...unborn, labels: ofSourcePod },
     worker:
       workerNamespace === undefined

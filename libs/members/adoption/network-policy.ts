@@ -60,6 +60,8 @@ export interface Port {
   /** Those of the container that listens on it. */
   names?: string[];
   protocol?: 'UDP';
+  /** Another port of the same pod that its clients need too. */
+  beside?: Port;
 }
 
 function bitsOf(ip: string): string {

@@ -3,6 +3,8 @@ import { test } from 'node:test';
 import { resourceTypes } from '../../kube/object.ts';
 import { followedSource } from '../spec/source.ts';
 import { AdoptionScene, clusterType, oldSelector } from '../testing/adoption.ts';
+import { foreignServiceOf } from './facts.ts';
+import { servicePatch } from './services.ts';
 
 const { service, statefulSet, endpointSlice, endpoints } = resourceTypes;
 const names = ['old-0 192.0.2.1', 'old-1 192.0.2.1'];
@@ -21,6 +23,37 @@ test("the database's port leads to the primary, and the pods' names resolve to i
   });
   assert.deepEqual(scene.records('old-hl'), moved);
   assert.deepEqual([scene.replicas, await scene.degraded()], [0, '']);
+});
+
+test("a port of the source's companion leads to that of the members, and is put back as it was", async () => {
+  const scene = new AdoptionScene();
+  const ports = [
+    { name: 'db', port: 1234, targetPort: 'db' },
+    { name: 'other', port: 82, targetPort: 'other' },
+  ];
+  const containers = [
+    { ports: [{ name: 'db', containerPort: 1234 }] },
+    { ports: [{ name: 'other', containerPort: 82 }] },
+  ];
+  scene.edit(statefulSet, 'old', { spec: { template: { spec: { containers } } } });
+  for (const name of ['old', 'old-hl']) scene.edit(service, name, { spec: { ports } });
+  scene.edit(clusterType, 'example', { spec: { companion: 82 } });
+  await scene.settle(() => scene.source.isFenced);
+  const { volumes } = Object(scene.get(resourceTypes.pod, 'example-source')?.['spec']);
+  assert.partialDeepStrictEqual(volumes, [{ secret: { secretName: 'of-companion' } }]);
+  await scene.settle();
+  const moved = foreignServiceOf(scene.get(service, 'old') ?? assert.fail());
+  assert.deepEqual(
+    moved.ports.map(({ targetPort }) => targetPort),
+    [1234, 82],
+  );
+  assert.deepEqual(scene.get(endpointSlice, 'old-hl-quorate')?.['ports'], [
+    { name: 'db', port: 1234 },
+    { name: 'other', port: 82 },
+  ]);
+  assert.partialDeepStrictEqual(servicePatch(moved, moved.before ?? assert.fail(), null), {
+    spec: { ports },
+  });
 });
 
 test('a headless Service that 0.4.0 has moved gets Endpoints, and CoreDNS never loses its names', async () => {

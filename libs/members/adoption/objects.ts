@@ -94,7 +94,10 @@ function moving(world: World, each: Adopted, adoption: Adoption): Step[] {
       // The cluster's own Service for that role has this setting too.
       publishNotReadyAddresses: true,
       targetPorts: Object.fromEntries(
-        Object.keys(before.targetPorts).map((port) => [port, template.ports.client]),
+        Object.keys(before.targetPorts).map((port) => [
+          port,
+          before.companionPorts?.[port] ?? template.ports.client,
+        ]),
       ),
     };
     return patching('moveService', each, target, why);

@@ -124,7 +124,7 @@ export async function observeAdoption(
         [...workloads].filter(([reference]) => reference === each),
       ),
       services: adopt.services.flatMap((name) => services.get(name) ?? []),
-      ports: { source: (asked ?? stored?.spec)?.port ?? member, member },
+      ports: { source: (asked ?? stored?.spec)?.port ?? member, member, companion: template.companion?.port },
       workerNamespace: installation.namespace,
       // A list of all namespaces must not prolong the pause.
       isLocal: stored?.adoption?.pausedMs !== undefined,

@@ -76,10 +76,19 @@ function opening(
   return { apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata: { name, namespace }, spec };
 }
 
-const tcp = ({ number }: Port): NonNullable<Rule['ports']> => [{ port: number, protocol: 'TCP' }];
+const bothOf = (port: Port): Port[] => (port.beside ? [port, port.beside] : [port]);
+
+const tcp = (port: Port): NonNullable<Rule['ports']> =>
+  bothOf(port).map(({ number }) => ({ port: number, protocol: 'TCP' }));
+
+const portText = ({ number, beside }: Port): string =>
+  beside ? `ports ${number} and ${beside.number}` : `port ${number}`;
 
 const admits = (rules: Rule[], home: string, party: Party, port: Port): boolean =>
   rules.some((rule) => admitsPort(rule, port) && admitsParty(rule, home, party));
+
+const admitsBoth = (rules: Rule[], home: string, party: Party, port: Port): boolean =>
+  bothOf(port).every((each) => admits(rules, home, party, each));
 
 /** A Service does not hide the change: a policy applies to the pod behind it. */
 function fromClients(network: Network): MissingRoute[] {
@@ -93,13 +102,13 @@ function fromClients(network: Network): MissingRoute[] {
     const applying = policies.filter(
       (each) => each.namespace === namespace && covers(each.podSelector, podSelector),
     );
-    if (admits(rulesOf(applying, 'egress'), namespace, member, memberPort)) return [];
+    if (admitsBoth(rulesOf(applying, 'egress'), namespace, member, memberPort)) return [];
     const peer: Peer = {
       ...(!isLocal && { namespaceSelector: { matchLabels: { [namespaceLabel]: cluster.namespace } } }),
       podSelector: { matchLabels },
     };
     return {
-      problem: `${named([policy], network)} lets its pods reach the source, but not the members: allow their egress to port ${memberPort.number} of the pods with the labels ${labelsText(matchLabels)}${isLocal ? '' : ` in namespace ${cluster.namespace}`}. If they are no clients, add ${namespace}/${name} to spec.source.adopt.ignoredNetworkPolicies`,
+      problem: `${named([policy], network)} lets its pods reach the source, but not the members: allow their egress to ${portText(memberPort)} of the pods with the labels ${labelsText(matchLabels)}${isLocal ? '' : ` in namespace ${cluster.namespace}`}. If they are no clients, add ${namespace}/${name} to spec.source.adopt.ignoredNetworkPolicies`,
       policy: opening({ ...policy, name: `${name.slice(0, 180)}-to-${cluster.name}` }, 'egress', [
         { to: [peer], ports: tcp(memberPort) },
       ]),
@@ -133,10 +142,13 @@ function intoMembers(network: Network): MissingRoute[] {
     ...rulesOf(guarding, 'ingress'),
     ...ingress,
     ...(clients?.length === 0 ? [] : [{ ...(clients && { from: clients }) }]),
-  ].filter((rule) => admitsPort(rule, memberPort));
+  ];
   const peers = clientsOfSource(network);
   const lacking = (peers ?? [{ namespaceSelector: {} }]).filter(
-    (peer) => !rules.some((rule) => admitsPeer(rule, peer, member)),
+    (peer) =>
+      !bothOf(memberPort).every((port) =>
+        rules.some((rule) => admitsPort(rule, port) && admitsPeer(rule, peer, member)),
+      ),
   );
   if (lacking.length === 0) return [];
   const [cause, otherwise] = ownPolicy
@@ -161,7 +173,7 @@ function intoSource(network: Network): MissingRoute[] {
     const guarding = isolating(policies, 'ingress', party);
     const [first] = guarding;
     const isAdmitted = (own: Party): boolean =>
-      admits(rulesOf(guarding, 'ingress'), cluster.namespace, own, sourcePort);
+      admitsBoth(rulesOf(guarding, 'ingress'), cluster.namespace, own, sourcePort);
     if (!first || [member, sourcePod].every(isAdmitted)) continue;
     const podSelector = {
       ...first.podSelector,
@@ -169,7 +181,7 @@ function intoSource(network: Network): MissingRoute[] {
     };
     const name = `${cluster.name}-to-${reference.replace('/', '-')}`;
     missing.set(reference, {
-      problem: `${named(guarding, network)} keeps the cluster's pods from ${reference}: allow ingress to its port ${sourcePort.number} from the pods with the label ${labelsText(matchLabels)}`,
+      problem: `${named(guarding, network)} keeps the cluster's pods from ${reference}: allow ingress to its ${portText(sourcePort)} from the pods with the label ${labelsText(matchLabels)}`,
       policy: opening({ name, namespace: cluster.namespace, podSelector }, 'ingress', [
         { from: [{ podSelector: { matchLabels } }], ports: tcp(sourcePort) },
       ]),
@@ -203,7 +215,7 @@ function ofOwnPods(network: Network): MissingRoute[] {
   const own = { [labels.cluster]: cluster.name };
   const need = (what: string, parties: Party[], port: Port, rule: Rule): Need => ({
     ...{ what, rule },
-    isMet: (rules) => parties.every((party) => admits(rules, namespace, party, port)),
+    isMet: (rules) => parties.every((party) => admitsBoth(rules, namespace, party, port)),
   });
   const peers = [{ podSelector: { matchLabels: own } }];
   // Members have peer ports, and the source pod may relay replication on a port of its choice.
@@ -215,7 +227,7 @@ function ofOwnPods(network: Network): MissingRoute[] {
     need(ownPods, [member, sourcePod], anyPort, { to: peers }),
     ...[...Map.groupBy(sources, ({ reference }) => reference).values()].map((pods) => {
       const matchLabels = pods[0]?.selector ?? {};
-      const what = `port ${sourcePort.number} of the pods with the labels ${labelsText(matchLabels)}`;
+      const what = `${portText(sourcePort)} of the pods with the labels ${labelsText(matchLabels)}`;
       const rule = { to: [{ podSelector: { matchLabels } }], ports: tcp(sourcePort) };
       return need(
         what,

@@ -21,20 +21,27 @@ export const clusterOf = ({ selector, leadsTo }: ForeignService): string | undef
 
 export const sliceName = (service: string): string => `${service}-quorate`;
 
-/** What to record of a Service before its first change. `port`: the source's. */
+/** What to record of a Service before its first change. `port`: the source's. `companion`: a port that the members have too. */
 export function beforeOf(
   name: string,
   { selector, publishNotReadyAddresses, ports }: ForeignService,
   workloads: [reference: string, Workload][],
   port: number,
+  companion?: number,
 ): ServiceBefore {
-  const isDatabase = (target: number | string): boolean =>
-    target === port || workloads.some(([, { namedPorts }]) => namedPorts[target] === port);
+  const leadsTo = (wanted: number, target: number | string): boolean =>
+    target === wanted || workloads.some(([, { namedPorts }]) => namedPorts[target] === wanted);
   const targets = ports.map((each) => [each.port, each.targetPort ?? each.port] as const);
+  const companionPorts: Record<string, number> = Object.fromEntries(
+    targets.flatMap(([own, target]) => (companion && leadsTo(companion, target) ? [[own, companion]] : [])),
+  );
   return {
     selector,
     publishNotReadyAddresses,
-    targetPorts: Object.fromEntries(targets.filter(([, target]) => isDatabase(target))),
+    targetPorts: Object.fromEntries(
+      targets.filter(([own, target]) => leadsTo(port, target) || own in companionPorts),
+    ),
+    ...(Object.keys(companionPorts).length > 0 && { companionPorts }),
     hosts: workloads.flatMap(([reference, { serviceName, replicas, replicasBefore }]) =>
       Array.from(
         { length: serviceName === name ? Math.min(replicasBefore ?? replicas, maxHosts) : 0 },

@@ -64,7 +64,9 @@ export function adoptionOf(world: World): Adoption | undefined {
   const services = adopt.services.flatMap((name) => {
     const service = value.services[name];
     if (!isSeen(service)) return [];
-    const before = service.before ?? beforeOf(name, service, workloads, port ?? template.ports.client);
+    const before =
+      service.before ??
+      beforeOf(name, service, workloads, port ?? template.ports.client, template.companion?.port);
     return { name, service, before };
   });
   const lacking = [

@@ -6,12 +6,14 @@ export interface Installation {
   namespace?: string;
   /** The DNS domain of the Kubernetes cluster. */
   clusterDomain: string;
+  /** Quorate's image. Earlier releases did not record it. */
+  image?: string;
 }
 
 export function ownInstallation(): Installation {
   const { QUORATE_NAMESPACE: namespace, QUORATE_CLUSTER_DOMAIN: domain } = process.env;
-  return { ...(namespace && { namespace }), clusterDomain: domain || 'cluster.local' };
+  return { ...(namespace && { namespace }), clusterDomain: domain || 'cluster.local', image: ownImage() };
 }
 
-/** Quorate's image, which job pods run. */
+/** Quorate's image, which job pods and companions run. */
 export const ownImage = (): string => process.env['QUORATE_IMAGE'] ?? `quorate:${version}`;

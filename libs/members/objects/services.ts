@@ -16,16 +16,17 @@ import { metadata, selector } from './owned.ts';
  * Without `appProtocol`, a mesh waits for the client's first bytes, so a protocol in which the server speaks first hangs. An unknown
  * protocol, whose scheme is "tcp", is left to that detection: it may be HTTP.
  */
-const portsOf = ({ scheme }: Template, ports: [name: string, port: number][]) =>
+const portsOf = ({ scheme, companion }: Template, ports: [name: string, port: number][]) =>
   ports.map(([name, port]) => ({
     name,
     port,
-    targetPort: port,
+    // By its name, a port leads only to the pods that have the companion already.
+    targetPort: name === companion?.name ? name : port,
     protocol: 'TCP',
     ...(scheme !== 'tcp' && { appProtocol: 'tcp' }),
   }));
 
-export function clientPorts(template: Template): [string, number][] {
+function databasePorts(template: Template): [string, number][] {
   const { ports, tls, tlsPort, portBefore, plaintextPort, mutualTlsPort } = template;
   const named = { client: ports.client, tls: tls && tlsPort, before: portBefore?.port };
   const all = Object.entries({ ...named, plaintext: plaintextPort, mtls: mutualTlsPort });
@@ -34,6 +35,14 @@ export function clientPorts(template: Template): [string, number][] {
       entry[1] !== undefined && all.findIndex(([, port]) => port === entry[1]) === index,
   );
 }
+
+const companionPorts = ({ companion }: Template): [string, number][] =>
+  companion ? [[companion.name, companion.port]] : [];
+
+export const clientPorts = (template: Template): [string, number][] => [
+  ...databasePorts(template),
+  ...companionPorts(template),
+];
 
 /**
  * On the headless Service: the highest ordinal ever assigned. The persisted state has it too, but reapplying a saved
@@ -64,7 +73,7 @@ export function headlessService(
       clusterIP: 'None',
       publishNotReadyAddresses: true,
       selector: selector(rules, cluster),
-      ports: portsOf(template, Object.entries(template.ports)),
+      ports: portsOf(template, [...Object.entries(template.ports), ...companionPorts(template)]),
     },
   };
 }
@@ -159,7 +168,7 @@ export function externalService(
           ...(number !== undefined && { [labels.member]: String(number) }),
         },
       }),
-      ports: portsOf(template, external ? [['external', external.port]] : clientPorts(template)),
+      ports: portsOf(template, external ? [['external', external.port]] : databasePorts(template)),
     },
   };
 }

@@ -6,9 +6,11 @@ import { metricsName } from '../monitoring/source.ts';
 import {
   chownContainerName,
   defaultUidAnnotation,
+  nonRootUid,
   restrictedContainer,
   restrictedPod,
 } from '../objects/security.ts';
+import { companionVariable } from './companion.ts';
 
 /**
  * Adapts Quorate's own defaults in a pod that admission has refused. What the spec sets is never changed. The refusal
@@ -45,6 +47,8 @@ const isRoot = (field: string, value: unknown): boolean => field === 'runAsUser'
 const isJob = ({ name, env = [] }: Container): boolean =>
   name === 'bring' || env.some((variable) => variable.name === jobVariable);
 
+const isCompanion = ({ env = [] }: Container): boolean => env.some(({ name }) => name === companionVariable);
+
 function restricted(spec: Spec, uid: number): Spec {
   const initContainers = spec.initContainers?.filter(({ name }) => name !== chownContainerName);
   const securityContext = { ...restrictedPod(uid), ...without(spec.securityContext, isRoot) };
@@ -57,17 +61,18 @@ function restricted(spec: Spec, uid: number): Spec {
   );
 }
 
-const withoutExporterUid = (container: Container): Container =>
-  container.name === metricsName
-    ? {
-        ...container,
-        securityContext: without(container.securityContext, (_field, value) => value === exporterUid),
-      }
-    : container;
+function withoutSidecarUid(container: Container): Container {
+  if (container.name !== metricsName && !isCompanion(container)) return container;
+  const uid = isCompanion(container) ? nonRootUid : exporterUid;
+  return {
+    ...container,
+    securityContext: without(container.securityContext, (_field, value) => value === uid),
+  };
+}
 
 /** OpenShift assigns the ids that a pod leaves out. */
 function withoutIds(spec: Spec, uid: number): Spec {
-  const { securityContext, ...rest } = mapContainers(restricted(spec, uid), withoutExporterUid);
+  const { securityContext, ...rest } = mapContainers(restricted(spec, uid), withoutSidecarUid);
   return { ...rest, securityContext: without(securityContext, (_field, value) => value === uid) };
 }
 
@@ -79,7 +84,7 @@ const withoutResources = (container: Container): Container => {
 
 const withCpuLimit = (container: Container): Container => {
   const { resources } = container;
-  return (isJob(container) || container.name === metricsName) && resources
+  return (isJob(container) || isCompanion(container) || container.name === metricsName) && resources
     ? { ...container, resources: { ...resources, limits: { cpu: '1', ...resources.limits } } }
     : container;
 };

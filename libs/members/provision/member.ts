@@ -107,6 +107,7 @@ export function podFor(
     snapshot: snapshotOf(snapshots, 'data')?.name ?? pvcOf(world, number)?.snapshot,
     ranAsRoot,
     ownsFiles,
+    ownImage: world.facts.installation?.image,
   });
 }
 

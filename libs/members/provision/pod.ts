@@ -15,6 +15,7 @@ import { versionPrelude, versionVariable } from '../objects/version-check.ts';
 import type { MemberProcess, Rules, Template } from '../rules.ts';
 import { tlsAnnotation } from '../state/tls.ts';
 import { affinityOf } from './affinity.ts';
+import { companionParts } from './companion.ts';
 
 /** On a pod: the version that it was created with or last changed to. */
 export const versionAnnotation = 'quorate.io/version';
@@ -95,6 +96,8 @@ export interface PodOptions<Spec, Start> {
   ranAsRoot?: boolean;
   /** The files on the PVC belong to the user that it runs as. */
   ownsFiles?: boolean;
+  /** Quorate's image, for a companion. */
+  ownImage?: string | undefined;
 }
 
 /**
@@ -114,6 +117,7 @@ export function memberPod<Spec, Start>(
     snapshot,
     ranAsRoot = false,
     ownsFiles = false,
+    ownImage = '',
   }: PodOptions<Spec, Start>,
 ): KubeObject {
   const { pod, version } = template;
@@ -132,6 +136,7 @@ export function memberPod<Spec, Start>(
     beforeEnd,
     endsWithinSeconds,
     hostAliases,
+    companion: companionProcess,
     ...rest
   } = process;
   const { secrets = {}, firstStart, takesCommands: _, learnsZone, hasHostNetwork, ...probes } = rest;
@@ -159,6 +164,7 @@ export function memberPod<Spec, Start>(
     ...container,
   });
   const metrics = metricsParts(rules, template);
+  const companion = companionParts(rules, template, companionProcess, ownImage);
   const initContainers = [
     ...(security.newOwner === undefined
       ? []
@@ -285,6 +291,7 @@ export function memberPod<Spec, Start>(
             ...(pod.volumeMounts ?? []),
           ],
         },
+        ...companion.containers,
         ...metrics.sidecars,
         ...(pod.sidecars ?? []).map(secured),
       ],
@@ -297,6 +304,7 @@ export function memberPod<Spec, Start>(
         ...(needsEgress ? [isolateVolume] : []),
         ...folders.map(({ volume }) => volume),
         ...reported,
+        ...companion.volumes,
         ...metrics.volumes,
         ...(pod.volumes ?? []),
       ],

@@ -127,6 +127,7 @@ function fallbackOf({ rules, template, wantedVersion }: World, before: World): R
     'users',
     'settings',
     'ports',
+    'companion',
     'volumes',
     'version',
     ...(isSameImage ? (['fullImage'] as const) : []),

@@ -20,6 +20,17 @@ export const orderAnnotation = 'quorate.io/order';
 /** The kubelet keeps the annotation in a file of this folder. */
 export const orderFolder = '/etc/quorate/order';
 
+/** Another port of the source's host. Without a Secret, it needs no login. */
+const sourceCompanion = z.object({
+  port: z.number(),
+  secret: z.string().optional(),
+  secretKey: z.string().optional(),
+});
+
+export type SourceCompanion = z.infer<typeof sourceCompanion>;
+
+export const companionFolder = '/etc/quorate/companion';
+
 export const sourceJob = z.object({
   /** The name of the engine whose `SourceDriver` the pod runs, and the kind of the cluster's resource. */
   engine: z.string(),
@@ -30,6 +41,8 @@ export const sourceJob = z.object({
   id: z.string(),
   /** Set for `spec.source.adopt`. `isDump`: the data is copied while clients are paused. `mayRestart`: the user allows one restart. */
   adoption: z.object({ isDump: z.boolean(), mayRestart: z.boolean() }).optional(),
+  /** From the engine's `Rules.source.companion`. */
+  companion: sourceCompanion.optional(),
   /** The database version of the cluster, and the size of each of its volumes. The check compares the source with both. */
   version: z.string(),
   roomBytes: z.number().optional(),

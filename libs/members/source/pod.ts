@@ -26,6 +26,7 @@ import { clientFiles } from '../tls/files.ts';
 import { memberNumbers, type World } from '../world.ts';
 import type { SourcePodFact } from './facts.ts';
 import {
+  companionFolder,
   type Order,
   orderAnnotation,
   orderFolder,
@@ -172,6 +173,7 @@ function sourcePod(
   const isCheck = order.phase === 'Checking';
   const { adopt } = source;
   const tls = isCheck ? undefined : clientFiles(pods, template.tls?.clients?.own);
+  const companion = adopt && rules.source?.companion?.(world.spec);
   const job: SourceJob = {
     engine: rules.name,
     kind: rules.resource.kind,
@@ -184,6 +186,7 @@ function sourcePod(
     ...(adopt && {
       adoption: { isDump: adopt.method === 'dump', mayRestart: isCheck && adopt.restartSource === true },
     }),
+    ...(companion && { companion }),
     id,
     version,
     settings,
@@ -203,6 +206,9 @@ function sourcePod(
     mounted: {
       [orderFolder]: { name: 'order', downwardAPI: { items } },
       ...(source.secret && { [folders.source]: { name: 'source', secret: { secretName: source.secret } } }),
+      ...(companion?.secret && {
+        [companionFolder]: { name: 'companion', secret: { secretName: companion.secret } },
+      }),
     },
     metadata: {
       name: sourcePodName(name),

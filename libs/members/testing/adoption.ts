@@ -30,13 +30,22 @@ import { cluster, rules as plain } from './rules.ts';
 
 /** An adoption in memory: the real observation, plan and steps, with a model of the source and of the pod that works on it. */
 
-const spec = z.object({ source: followedSource.optional(), paused: z.boolean().default(false) });
+const spec = z.object({
+  source: followedSource.optional(),
+  companion: z.number().optional(),
+  paused: z.boolean().default(false),
+});
 
 const rules: Rules = {
   ...plain,
   resource: { ...plain.resource, spec },
-  source: {},
-  template: ({ paused }) => ({ ...plain.template({ version: '1', pod: {} }), paused, roles: ['primary'] }),
+  source: { companion: ({ companion: port }) => port && { port, secret: 'of-companion' } },
+  template: ({ paused, companion: port }) => ({
+    ...plain.template({ version: '1', pod: {} }),
+    paused,
+    roles: ['primary'],
+    companion: port && { name: 'companion', port },
+  }),
 };
 
 const { namespace, name } = cluster;

@@ -86,7 +86,7 @@ export { reloadableConfig } from '../../members/rollout/config-reload.ts';
 export { differingFields } from '../../members/rollout/differences.ts';
 export { restartAs, setImage } from '../../members/rollout/image-steps.ts';
 export { type PodUpdate, pendingUpdateOf, updatePod } from '../../members/rollout/update.ts';
-export type { Groups } from '../../members/rules.ts';
+export type { CompanionProcess, Groups } from '../../members/rules.ts';
 export { shellWord, withVariables } from '../../members/scripts/load.ts';
 export { allLost, runByAnother } from '../../members/situations/bootstrap.ts';
 export { certificateMissing } from '../../members/situations/certificates.ts';
@@ -101,6 +101,7 @@ export { passwordChanging, singlePasswordChanging } from '../../members/situatio
 export { bootstrappingWith } from '../../members/situations/quorum.ts';
 export { stateOutdated } from '../../members/situations/state.ts';
 export { accessAt, usersUpdated, withdrawalsAt } from '../../members/situations/users.ts';
+export type { SourceCompanion } from '../../members/source/job.ts';
 export {
   type BackupDestination,
   backupDestination,
@@ -140,6 +141,7 @@ export { isKnown, lastModeOf, modeInTime, modesOf } from '../../members/tls/mode
 export type { ReadSecret } from '../../members/tls/read.ts';
 export { meanwhile, owned, pvcOfPod } from '../../members/world.ts';
 export type { IntegrityCheck, LogBlock, LogPosition } from '../../reconciler/backup.ts';
+export type { CompanionContext } from '../../reconciler/companion.ts';
 export type { ConditionList } from '../../reconciler/conditions.ts';
 export {
   type ClusterStatus,

@@ -12,6 +12,10 @@ export type NamedLogin = Pick<SourceSpec, 'secret' | 'secretKey' | 'username'>;
 /** Each is a failed login in the source's log. */
 const maxGuesses = 10;
 
+/** Empty without a companion. */
+export const companionLogins = async (place: Place, source: Source): Promise<Login[]> =>
+  source.companion ? loginsFor(place, { ...source, container: source.companion.container }) : [];
+
 /** With `named.secret`, only that Secret is tried. */
 export async function loginsFor(
   { kube, namespace }: Place,

@@ -9,10 +9,10 @@ import { dataOf } from '../../../libs/members/auth/password.ts';
 import { nameProblem } from '../../../libs/members/names.ts';
 import { type Adopt, consentFor } from '../../../libs/members/spec/adoption.ts';
 import { amountOf } from '../../../libs/members/spec/quantity.ts';
-import type { Given, Login, Survey } from '../../../libs/reconciler/adoption.ts';
-import type { SourceCheck } from '../../../libs/reconciler/source.ts';
+import type { Given, Login, Survey, Surveying } from '../../../libs/reconciler/adoption.ts';
+import type { SourceCheck, SourceLink } from '../../../libs/reconciler/source.ts';
 import { takenProblems } from './guard.ts';
-import { loginsFor, type NamedLogin } from './logins.ts';
+import { companionLogins, loginsFor, type NamedLogin } from './logins.ts';
 import { listIn, type Place, referenceOf, refusal } from './place.ts';
 import { type AdoptingSpec, ownDataProblems, type Rehearsal, rehearse } from './rehearsal.ts';
 import type { Source } from './source.ts';
@@ -54,7 +54,16 @@ export async function propose(place: Place, source: Source, asked: Asked): Promi
   const { source: named = {} } = patched({}, edits) as { source?: NamedLogin };
   const found = await surroundingsOf(place, source, name, named.secret ? [String(named.secret)] : []);
   const passwords = passwordsFor(source, `${name}-login`);
-  const [survey, login] = await surveyOf(place, source, { ...asked, name, named }, passwords.secretOf);
+  const companion = source.companion && {
+    logins: await companionLogins(place, source),
+    serverFor: await source.companion.reach(source.pod.metadata.name),
+  };
+  const [survey, login] = await surveyOf(
+    place,
+    source,
+    { ...asked, name, named, companion },
+    passwords.secretOf,
+  );
   const size = sizeFor(survey, found);
   const pauseSeconds = survey.whyDump ? 15 + Math.ceil(survey.dataBytes / dumpBytesPerSecond) : undefined;
   const adopt: Adopt = {
@@ -81,7 +90,13 @@ export async function propose(place: Place, source: Source, asked: Asked): Promi
     ...rest,
   });
   // The source must stay reachable while its readiness probe fails, and after its clients' Services have moved.
-  const staying = { selector: sourceSelector(workload), publishNotReadyAddresses: true, ports: [{ port }] };
+  const ports = source.companion
+    ? [
+        { name: 'source', port },
+        { name: 'companion', port: source.companion.port },
+      ]
+    : [{ port }];
+  const staying = { selector: sourceSelector(workload), publishNotReadyAddresses: true, ports };
   const stays = objectOf('v1', 'Service', host, { spec: staying });
   const { problems = [], lost = [], carried = [] } = survey;
   const draft = patched(own, [...patches, ...edits]);
@@ -93,7 +108,16 @@ export async function propose(place: Place, source: Source, asked: Asked): Promi
   const rehearsal = networkPolicy ? await rehearsed(spec) : first;
   const { openings = [], otherPods = [] } = rehearsal ?? {};
   const checked = rehearsal
-    ? await check(place, source, login, spec, size)
+    ? await check(
+        place,
+        source,
+        {
+          server: source.serverFor(login),
+          companion: survey.companionLogin && companion?.serverFor(survey.companionLogin),
+        },
+        spec,
+        size,
+      )
     : { problems: invalid, skipped: [] };
   const manifest = [
     stays,
@@ -190,7 +214,13 @@ function passwordsFor({ container }: Source, name: string) {
 async function surveyOf(
   place: Place,
   source: Source,
-  { name, restartSource, dump, named }: Asked & { name: string; named: NamedLogin },
+  {
+    name,
+    restartSource,
+    dump,
+    named,
+    companion,
+  }: Asked & Pick<Surveying, 'name' | 'companion'> & { named: NamedLogin },
   secretOf: (password: Given) => { name: string; key: string },
 ): Promise<[Survey, Login]> {
   const [{ signal }, { adoption, container, serverFor, workload }] = [place, source];
@@ -201,6 +231,7 @@ async function surveyOf(
       server: serverFor(login),
       login,
       container,
+      companion,
       name,
       secretOf,
       signal,
@@ -235,16 +266,16 @@ function patchOf(assignment: string): object {
 async function check(
   { signal }: Place,
   source: Source,
-  login: Login,
+  servers: Pick<SourceLink, 'server' | 'companion'>,
   given: unknown,
   size: string,
 ): Promise<SourceCheck> {
-  const { engine, driver, adoption, serverFor } = source;
+  const { engine, driver, adoption } = source;
   const spec = engine.resource.spec.parse(given) as AdoptingSpec & { version: string };
   const { method, restartSource: mayRestart = false } = spec.source.adopt;
   const session = driver.open({
     ...{
-      server: serverFor(login),
+      ...servers,
       isStandby: false,
       id: '00000000',
       version: spec.version,

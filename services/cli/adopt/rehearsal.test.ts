@@ -9,7 +9,7 @@ import { type Rehearsal, rehearse } from './rehearsal.ts';
 import type { Source } from './source.ts';
 
 const { namespace } = cluster;
-const source = { engine: { name: 'db' }, adoption: { port: 1234 } } as Source;
+const source = { engine: { name: 'db' }, adoption: { port: 1234, companion: { port: 82 } } } as Source;
 
 function rehearsed({ kube }: AdoptionScene, more: object = {}): Promise<Rehearsal> {
   const adopt = { workloads: ['statefulset/old'], services: ['old', 'old-hl'] };
@@ -143,4 +143,20 @@ test('the dry run finds what the operator refuses of Services', async () => {
     problems.join('\n'),
     /old-hl is headless.*\nservice\/none does not exist\nspec.source.host other is no Service/,
   );
+});
+
+test('the routes of a source with a companion need that port too', async () => {
+  const scene = new AdoptionScene();
+  const containers = [1234, 82].map((containerPort) => ({ ports: [{ containerPort }] }));
+  scene.edit(resourceTypes.statefulSet, 'old', { spec: { template: { spec: { containers } } } });
+  const ofDatabase = { ports: [{ port: 1234 }] };
+  scene.addPolicy('first', egress(ofDatabase));
+  scene.addPolicy('second', ingress(ofDatabase));
+  const found = await rehearsed(scene);
+  assert.deepEqual(namesOf(found), [...ofClient, ...ofSource]);
+  for (const { policy, problem } of found.openings) {
+    assert.match(problem, /ports 1234 and 82/);
+    scene.addPolicy(policy.metadata.name, policy['spec'] as object);
+  }
+  assert.deepEqual(namesOf(await rehearsed(scene)), []);
 });

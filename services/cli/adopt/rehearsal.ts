@@ -1,5 +1,10 @@
 import { type KubeObject, resourceTypes } from '../../../libs/kube/object.ts';
-import { foreignServiceOf, type OtherPod, workloadOf } from '../../../libs/members/adoption/facts.ts';
+import {
+  foreignServiceOf,
+  type OtherPod,
+  workloadOf,
+  workloadSpecOf,
+} from '../../../libs/members/adoption/facts.ts';
 import { wrongHost } from '../../../libs/members/adoption/host.ts';
 import { type Inspection, inspect } from '../../../libs/members/adoption/inspect.ts';
 import { notRunning, ownDataProblem, whyOwnData } from '../../../libs/members/adoption/own-data.ts';
@@ -23,6 +28,15 @@ export interface Rehearsal extends Inspection {
 
 type Engine = Pick<Source, 'engine' | 'adoption'>;
 
+function companionPortOf(
+  { companion }: Source['adoption'],
+  workload: KubeObject | undefined,
+): number | undefined {
+  const containers = (workload && workloadSpecOf(workload).template?.spec?.containers) ?? [];
+  return containers.flatMap(({ ports = [] }) => ports).find((each) => each.containerPort === companion?.port)
+    ?.containerPort;
+}
+
 /** `planned`: Services of the manifest that may not exist yet. */
 export async function rehearse(
   place: Place,
@@ -40,7 +54,8 @@ export async function rehearse(
     if (workload) workloads.push([reference, workload]);
     else problems.push(`${reference} does not exist`);
   }
-  const ports = { source: port, member: adoption.port };
+  const companion = companionPortOf(adoption, workloads[0]?.[1]);
+  const ports = { source: port, member: adoption.port, companion };
   const facts = workloads.map(([reference, each]): Parameters<typeof beforeOf>[2][number] => [
     reference,
     workloadOf(each),
@@ -49,7 +64,7 @@ export async function rehearse(
     const service = await kube.get(resourceTypes.service, namespace, each);
     const fact = service && foreignServiceOf(service);
     const problem = fact
-      ? serviceProblem(each, fact, fact.before ?? beforeOf(each, fact, facts, port), ports)
+      ? serviceProblem(each, fact, fact.before ?? beforeOf(each, fact, facts, port, companion), ports)
       : `service/${each} does not exist`;
     if (problem) problems.push(problem);
     if (service) services.push(service);

@@ -28,6 +28,15 @@ export interface Source extends Adoptable {
   serverFor(login: Login): SourceServer;
   /** The same port of another pod. */
   otherServer(pod: string, login: Login): Promise<SourceServer>;
+  /** Set if the pod runs the server of `AdoptionDriver.companion`. */
+  companion?: Companion | undefined;
+}
+
+interface Companion {
+  port: number;
+  container: ReadContainer;
+  /** Opens a tunnel to that server in a pod of the source. */
+  reach(pod: string): Promise<(login: Login) => SourceServer>;
 }
 
 export const getWorkload = ({ kube, namespace }: Place, reference: string): Promise<KubeObject | undefined> =>
@@ -59,8 +68,34 @@ export async function reachSource(
     ),
     serverFor: (login) => serverAt(local, login),
     otherServer: async (name, login) => serverAt(await openTunnel({ namespace, name }, port, signal), login),
+    companion: await companionIn(place, pod, adoptable.adoption),
   };
 }
+
+const hasPort = ({ ports = [] }: Container, port: number | undefined): boolean =>
+  ports.some(({ containerPort }) => containerPort === port);
+
+async function companionIn(
+  place: Place,
+  pod: KubeObject,
+  adoption: AdoptionDriver,
+): Promise<Companion | undefined> {
+  const { port } = adoption.companion ?? {};
+  const container = podSpecOf(pod).containers.find((each) => hasPort(each, port));
+  if (!container || port === undefined) return undefined;
+  return {
+    port,
+    container: await readContainer(place, pod, container),
+    async reach(name) {
+      const local = await openTunnel({ namespace: place.namespace, name }, port, place.signal);
+      return (login) => serverAt(local, login);
+    },
+  };
+}
+
+/** It may run the database's image. */
+const isOnlyCompanion = (container: Container, { port, companion }: AdoptionDriver): boolean =>
+  hasPort(container, companion?.port) && !hasPort(container, port);
 
 const serverAt = (port: number, { username, password }: Login): SourceServer => ({
   ...{ host: '127.0.0.1', port, tls: undefined },
@@ -86,16 +121,14 @@ async function databaseIn(
   const named = adoptable.filter(({ engine }) => engine.name === engineName);
   // A sidecar may run the image of another database.
   for (const container of containers) {
-    const found = (engineName ? named : adoptable).find(({ adoption }) =>
-      adoption.images.test(imageName(container)),
+    const found = (engineName ? named : adoptable).find(
+      ({ adoption }) => adoption.images.test(imageName(container)) && !isOnlyCompanion(container, adoption),
     );
     if (found) return { ...found, container };
   }
   const [[chosen], [first]] = [named, containers];
   if (chosen && first) {
-    const hasPort = ({ ports }: Container) =>
-      ports?.some((each) => each.containerPort === chosen.adoption.port);
-    return { ...chosen, container: containers.find(hasPort) ?? first };
+    return { ...chosen, container: containers.find((each) => hasPort(each, chosen.adoption.port)) ?? first };
   }
   const words = engineName ? [engineName] : containers.flatMap((each) => imageName(each).split(/[^a-z]+/));
   const other = databases.find(

@@ -46,7 +46,7 @@ export async function surroundingsOf(
   secrets: string[] = [],
 ): Promise<Surroundings> {
   const { kube, namespace } = place;
-  const { workload, pod, port, container, initContainers } = source;
+  const { workload, pod, port, container, initContainers, companion } = source;
   const replicas = (await listIn(place, resourceTypes.statefulSet)).filter((each) =>
     isReplicaOf(workload, each),
   );
@@ -64,7 +64,8 @@ export async function surroundingsOf(
     referenceOf(each),
     workloadOf(each),
   ]);
-  const portsOf = (service: KubeObject) => beforeOf('', foreignServiceOf(service), facts, port).targetPorts;
+  const portsOf = (service: KubeObject) =>
+    beforeOf('', foreignServiceOf(service), facts, port, companion?.port).targetPorts;
   const services = (await listIn(place, resourceTypes.service)).filter(
     (each) =>
       each.metadata.name !== stayingService(cluster) &&
@@ -77,7 +78,7 @@ export async function surroundingsOf(
       (each) =>
         podSpecOf(each).volumes?.flatMap((volume) => volume.persistentVolumeClaim?.claimName ?? []) ?? [],
     );
-  const ofPod = [container, ...initContainers].flatMap((each) =>
+  const ofPod = [container, ...initContainers, ...(companion ? [companion.container] : [])].flatMap((each) =>
     each.secrets.flatMap(({ secret }) => secret?.name ?? []),
   );
   const kept = await Promise.all([
@@ -87,7 +88,9 @@ export async function surroundingsOf(
   const classes = kept.flatMap(
     (each) => (each?.['spec'] as { storageClassName?: string } | undefined)?.storageClassName ?? [],
   );
-  const sidecars = podSpecOf(pod).containers.filter(({ image }) => image !== container.image);
+  const sidecars = podSpecOf(pod).containers.filter(
+    ({ image }) => image !== container.image && image !== companion?.container.image,
+  );
   const naming = (what: string, names: string[]): string[] =>
     names.length > 0 ? [`${what}: ${names.join(', ')}`] : [];
   return {

@@ -13,14 +13,15 @@ import {
   restartedAnnotation,
 } from '../../../libs/members/spec/adoption.ts';
 import { commandAnnotations } from '../../../libs/members/state/commands.ts';
+import type { Login } from '../../../libs/reconciler/adoption.ts';
 import { exitCodes } from '../daily/run.ts';
 import { isConfirmed } from '../source/confirm.ts';
 import { askedSourceOf, sourceStateOf } from '../source/operations.ts';
 import { type Adopter, findAdopter, watchAdopter } from './adopter.ts';
 import { listGuarded, release, typeOf } from './guard.ts';
-import { loginsFor, type NamedLogin } from './logins.ts';
+import { companionLogins, loginsFor, type NamedLogin } from './logins.ts';
 import { listIn, type Place, referenceOf, refusal } from './place.ts';
-import { getWorkload, reachSource } from './source.ts';
+import { getWorkload, reachSource, type Source } from './source.ts';
 import { whyNoWayBack } from './way-back.ts';
 
 /** `quorate adopt --undo`: gives the clients back to the source. It deletes no data, and can be repeated. */
@@ -154,6 +155,37 @@ async function scaleUp(place: Place, reference: string): Promise<void> {
 
 const startMs = 10 * 60_000;
 
+/** Rejects with the last error if no login works. */
+async function withAny(logins: Login[], run: (login: Login) => Promise<void>): Promise<void> {
+  let last: unknown;
+  for (const login of logins)
+    try {
+      return await run(login);
+    } catch (error) {
+      last = error;
+    }
+  throw last;
+}
+
+/** A companion may keep the fence in a file on its PVC. This rejects until every pod of the source runs. */
+async function openCompanions(place: Place, source: Source, ofServer: Login[]): Promise<void> {
+  const { adoption, companion, workload, pod } = source;
+  const { open } = adoption.companion ?? {};
+  if (!companion || !open) return;
+  const logins = [...(await companionLogins(place, source)), ...ofServer];
+  const pods =
+    workload.kind === 'StatefulSet'
+      ? Array.from(
+          { length: workloadOf(workload).replicas },
+          (_, ordinal) => `${workload.metadata.name}-${ordinal}`,
+        )
+      : [pod.metadata.name];
+  for (const name of pods) {
+    const serverFor = await companion.reach(name);
+    await withAny(logins, (login) => open(serverFor(login)));
+  }
+}
+
 async function openFence(
   place: Place,
   reference: string,
@@ -169,12 +201,9 @@ async function openFence(
       const { adoption, serverFor } = source;
       // The Secret of the spec may have been deleted since.
       const ofSpec = named?.secret ? await loginsFor(place, source, named).catch(() => []) : [];
-      for (const login of [...ofSpec, ...(await loginsFor(place, source))])
-        try {
-          return await adoption.fence({ server: serverFor(login), signal }).open();
-        } catch (error) {
-          last = error;
-        }
+      const logins = [...ofSpec, ...(await loginsFor(place, source))];
+      await withAny(logins, (login) => adoption.fence({ server: serverFor(login), signal }).open());
+      return await openCompanions(place, source, logins);
     } catch (error) {
       last = error;
     }

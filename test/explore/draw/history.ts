@@ -102,6 +102,7 @@ function drawStart(random: Random, { name, versions, schema }: Engine, hasPgBoun
       { storage: { log: { size: '1Gi' } } },
     ],
     [name === 'redis' && 2, { persistence: false }],
+    [name === 'redis' && 2, { shards: 1, sentinel: {} }],
     [name === 'postgres' && 1, { locale: { provider: 'icu', name: 'de-DE' } }],
     // NATS needs three members. The edits of Kafka and Cassandra assume three.
     [!['kafka', 'cassandra', 'nats'].includes(name) && 1, { members: 1, size: 1, shards: 1, replicas: 0 }],

@@ -251,6 +251,10 @@ export function valuesFor(engine: Engine): Record<string, Values> {
     'pooler.image': { bad: [`${missingImage}:1`] },
     'pooler.config': { good: [{ query_wait_timeout: 100 }], bad: [{ listen_port: 6432 }] },
     replicaService: { bad: [true] },
+    'sentinel.masterName': { good: ['shop'], bad: ['my master'] },
+    'sentinel.password.secret': password,
+    'sentinel.password.secretKey': missing,
+    'sentinel.resources': resources,
     primaryService: { good: [true, false] },
     // It is refused beside tenants and external access.
     allowUnauthenticated: { good: [false], bad: [true] },
@@ -317,6 +321,8 @@ export const companions: Record<string, { spec: Fields; isBad?: true }> = {
   // With a LoadBalancer, Redis would send the clients to names that nothing resolves.
   externalAccess: { spec: { externalAccess: { type: 'NodePort', host: 'db.test', advertise: null } } },
   'pod.volumes': { spec: { pod: { volumeMounts: [{ name: 'extra', mountPath: '/extra' }] } } },
+  // A Redis Cluster refuses it.
+  sentinel: { spec: {}, isBad: true },
   source: { spec: { source: { host: 'missing' } }, isBad: true },
   monitoring: { spec: { monitoring: { image: `${missingImage}:1` } }, isBad: true },
 };

@@ -1,6 +1,6 @@
 import { resourceTypes } from '../../../libs/kube/object.ts';
 import { allNodes, disturbancesOf, execute, isUndisturbed, launcherOn } from '../../kubernetes/nodes.ts';
-import { nodeOf } from '../checks/objects.ts';
+import { nodeOf, type Seen } from '../checks/objects.ts';
 import type { Cluster } from './cluster.ts';
 
 /** An empty pod on each node. Clients run in its network namespace, where the node agent finds them. */
@@ -34,16 +34,16 @@ export async function findApplicationPod(cluster: Cluster): Promise<ApplicationP
   const [node] = allNodes.filter(isUndisturbed).sort((a, b) => risk(a) - risk(b));
   if (!node) return undefined;
   const disturbances = disturbancesOf(node);
-  const pod = (await cluster.list(resourceTypes.pod, 'default')).find(
-    (each) => each.metadata.labels?.['app'] === labels.app && nodeOf(each) === node,
-  );
+  const launcher = await launcherIn(node, await cluster.list(resourceTypes.pod, 'default'));
+  return launcher && { launcher, isLost: () => disturbancesOf(node) !== disturbances };
+}
+
+/** For that one of `pods` which is on this node. `undefined` if it does not run yet. */
+export async function launcherIn(node: string, pods: Seen[]): Promise<string[] | undefined> {
+  const pod = pods.find((each) => each.metadata.labels?.['app'] === labels.app && nodeOf(each) === node);
   // After a boot, the status has the old IP for a while. The host name tells the pod for sure.
   const find = `for pid in $(pgrep -x pause); do [ "$(nsenter -t $pid -u hostname)" != "$0" ] || exec echo $pid; done`;
   const [program = '', ...args] = launcherOn(node);
   const pid = pod && (await execute(program, ...args, 'sh', '-c', find, pod.metadata.name));
-  if (!pid) return undefined;
-  return {
-    launcher: [program, ...args, 'nsenter', '-t', pid, '-n'],
-    isLost: () => disturbancesOf(node) !== disturbances,
-  };
+  return pid ? [program, ...args, 'nsenter', '-t', pid, '-n'] : undefined;
 }

@@ -1,13 +1,15 @@
 import { type AdoptionDriver, messageOf } from '../../../sdk/internal/plan.ts';
-import { clientPort } from '../ports.ts';
+import { clientPort, sentinelPort } from '../ports.ts';
 import { settingsOf } from '../source/settings.ts';
 import { fenceOf } from './fence.ts';
 import { whyNoReplica } from './replica.ts';
+import { rearm } from './sentinels.ts';
 import { loginsOf, survey } from './survey.ts';
 
 export const adoption: AdoptionDriver = {
   images: /^(redis|valkey)$/,
   port: clientPort,
+  companion: { port: sentinelPort, open: rearm },
   logins: loginsOf,
   survey,
   settings: settingsOf,

@@ -12,6 +12,7 @@ import { isRedisError } from '../errors.ts';
 import { fieldOf } from '../facts.ts';
 import { ifAllowed } from '../source/check.ts';
 import { atSource, type Session } from '../source/sessions.ts';
+import { surveySentinel } from './survey-sentinel.ts';
 
 /** What `quorate adopt` reads of a server. */
 
@@ -76,7 +77,9 @@ export function survey(asked: Surveying): Promise<Survey | undefined> {
     const commands = ['flushall', 'flushdb', 'config', 'keys'];
     const known = await source.call<unknown[]>('COMMAND', 'INFO', ...commands);
     const disabled = commands.filter((_, index) => !known[index]);
+    const sentinel = await surveySentinel(asked, info);
     return {
+      companionLogin: sentinel?.login,
       server: ofValkey ? `Valkey ${ofValkey}` : `Redis ${ofRedis}`,
       dataBytes: Number(fieldOf(info, 'used_memory')),
       spec: (size) => ({
@@ -87,13 +90,16 @@ export function survey(asked: Surveying): Promise<Survey | undefined> {
         storage: { size },
         ...(secret && { password: { secret: secret.name, secretKey: secret.key } }),
         ...(Object.keys(config).length > 0 && { config }),
+        ...sentinel?.spec,
       }),
       carried: [
         'the keys of every database, with their expiry, and the functions',
         ...(secret ? ['the password of the user default'] : []),
         `the settings ${Object.keys(carried).join(', ')}`,
+        ...(sentinel?.carried ?? []),
       ],
       lost: [
+        ...(sentinel?.lost ?? []),
         ...(disabled.length > 0
           ? [`the source has disabled ${disabled.join(', ')}, and the members have not`]
           : []),
@@ -102,7 +108,10 @@ export function survey(asked: Surveying): Promise<Survey | undefined> {
           : ['the login of the user default: unless you set spec.password, the members ask for no password']),
         'the rules of ACL users: a user of spec.users gets the rights that the spec gives it',
       ],
-      problems: wantsDump ? ['it is adopted only online: remove --dump'] : [],
+      problems: [
+        ...(wantsDump ? ['it is adopted only online: remove --dump'] : []),
+        ...(sentinel?.problems ?? []),
+      ],
     };
   }).catch((error: unknown) => {
     if (!isRedisError(error, 'REDIS_LOGIN_REFUSED')) throw error;

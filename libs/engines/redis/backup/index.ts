@@ -43,7 +43,7 @@ interface Shard {
  */
 export const backupDriver: BackupDriver = {
   // This one member holds the keys of all shards and must not evict any.
-  smallest: { shards: 1, replicas: 0, config: { 'maxmemory-policy': 'noeviction' } },
+  smallest: { shards: 1, replicas: 0, sentinel: undefined, config: { 'maxmemory-policy': 'noeviction' } },
   smallestRefuses: ownOfPrimary.source,
   hasSeveralReaders: (spec) => (spec as { shards?: number }).shards !== 1,
 

@@ -31,6 +31,10 @@ const scenariosOf = (isRestored: boolean): HistoryOptions<RedisSpec> => ({
     versionChanged: (spec, pick) => ({ ...spec, version: versions[pick % versions.length] ?? '' }),
     settingForStart: (spec, pick) => ({ ...spec, config: { 'tcp-backlog': 511 + (pick % 2) } }),
     tlsChanged: (spec, pick) => ({ ...spec, tls: pick % 3 ? {} : undefined }),
+    sentinelChanged: (spec, pick) => ({
+      ...spec,
+      sentinel: pick % 3 ? { masterName: `name-${pick % 3}` } : undefined,
+    }),
     podChanged: (spec, pick) => ({ ...spec, pod: { labels: { team: String(pick % 3) } } }),
   },
   begin(spec) {

@@ -29,6 +29,7 @@ import type { RedisMemberStatus } from '../facts.ts';
 import type { RedisSpec } from '../resource.ts';
 import { redisRules } from '../rules.ts';
 import { openingOfBoth } from '../runbook.ts';
+import { hasReplicaService } from '../sentinel/spec.ts';
 import { podsMissing } from '../situations/bootstrap.ts';
 import { modeChangeRefused, withCurrentMode } from '../situations/kind.ts';
 import { allLost } from '../situations/recovery.ts';
@@ -80,12 +81,12 @@ const withPrimaryLabel = (situations: Situation<World>[]): Situation<World>[] =>
     if (!world.notes?.formed || !isActivePrimary(primary)) return decided;
     const { pod } = primary;
     // Only connected replicas get the label. One that loses its primary keeps the label, and leaves the Service by being unready.
-    const readers = world.spec.replicaService
+    const readers = hasReplicaService(world.spec)
       ? connectedReplicas(world).flatMap((each) => each.pod ?? [])
       : [];
     const steps = [
       ...followRole(world, primaryRole, [pod]),
-      ...(world.spec.replicaService ? [] : withoutReplicaService(world, pod)),
+      ...(hasReplicaService(world.spec) ? [] : withoutReplicaService(world, pod)),
       ...followRole(
         world,
         replicaRole,

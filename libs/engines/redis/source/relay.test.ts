@@ -4,7 +4,8 @@ import { type AddressInfo, connect, createServer } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { type TestContext, test } from 'node:test';
 import type { SourceLink } from '../../../reconciler/source.ts';
-import { firstCommand, openRelay } from './relay.ts';
+import { firstCommand } from '../resp.ts';
+import { openRelay } from './relay.ts';
 
 const resp = (line: string): string =>
   `*${line.split(' ').length}\r\n${line.replaceAll(/(\S+) ?/g, (_, word) => `$${word.length}\r\n${word}\r\n`)}`;

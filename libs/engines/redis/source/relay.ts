@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 import { connect as connectTls, createServer as createTlsServer } from 'node:tls';
 import { messageOf, type SourceLink } from '../../../sdk/internal/plan.ts';
+import { encode, firstCommand } from '../resp.ts';
 import { sourceServer, tlsOf, withoutPassword } from './sessions.ts';
 
 /**
@@ -28,26 +29,7 @@ export interface RelayOptions {
 /** A replica sends only short commands. */
 const maxCommandBytes = 4096;
 
-const commandOf = (...words: string[]): string =>
-  `*${words.length}\r\n${words.map((word) => `$${Buffer.byteLength(word)}\r\n${word}\r\n`).join('')}`;
-
-/** The first command and its length in bytes, if it is complete. A replica sends line breaks while it loads. */
-export function firstCommand(bytes: Buffer): { words: string[]; length: number } | undefined {
-  const text = bytes.toString('latin1');
-  const [head, count] = /^\n*\*(\d+)\r\n/.exec(text) ?? [];
-  if (head === undefined) return text.startsWith('\n') ? { words: [], length: 1 } : undefined;
-  const words: string[] = [];
-  let length = head.length;
-  while (words.length < Number(count)) {
-    const [prefix, size] = /^\$(\d+)\r\n/.exec(text.slice(length)) ?? [];
-    if (prefix === undefined) return undefined;
-    const start = length + prefix.length;
-    length = start + Number(size) + 2;
-    if (length > bytes.length) return undefined;
-    words.push(bytes.subarray(start, length - 2).toString());
-  }
-  return { words, length };
-}
+const commandOf = (...words: string[]): string => encode(words, 2);
 
 async function* commandsOf(socket: Socket): AsyncGenerator<string[]> {
   let rest: Buffer = Buffer.alloc(0);

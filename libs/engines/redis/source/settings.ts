@@ -1,5 +1,10 @@
 import { z } from 'zod';
-import { amountOfQuantity as amountOf, repositoryOf } from '../../../sdk/internal/plan.ts';
+import {
+  amountOfQuantity as amountOf,
+  repositoryOf,
+  type SourceCompanion,
+} from '../../../sdk/internal/plan.ts';
+import { sentinelPort } from '../ports.ts';
 import type { RedisSpec } from '../resource.ts';
 
 /** What the check of a source must know of the spec. Pure. */
@@ -13,6 +18,8 @@ export const sourceSettings = z.object({
   hasOwnModules: z.boolean(),
   /** For an adoption: the users whose password is from a Secret. */
   logins: z.array(z.string()).optional(),
+  /** For an adoption with `spec.sentinel`. */
+  masterName: z.string().optional(),
 });
 
 export type SourceSettings = z.infer<typeof sourceSettings>;
@@ -30,6 +37,7 @@ export function settingsOf({
   source,
   password,
   users = [],
+  sentinel,
 }: RedisSpec): SourceSettings {
   const { limits } = (pod?.resources ?? {}) as { limits?: { memory?: unknown } };
   // pod/start.sh has the same rule.
@@ -43,6 +51,13 @@ export function settingsOf({
       logins: [{ name: 'default', ...password }, ...users].flatMap(({ name, secret }) =>
         secret ? name : [],
       ),
+      ...(sentinel && { masterName: sentinel.masterName }),
     }),
   };
+}
+
+/** The source's Sentinels have the login that its clients will go on using. */
+export function sourceSentinel({ sentinel, password }: RedisSpec): SourceCompanion | undefined {
+  const login = sentinel?.password && (sentinel.password.secret === undefined ? password : sentinel.password);
+  return sentinel && { port: sentinelPort, secret: login?.secret, secretKey: login?.secretKey };
 }

@@ -5,6 +5,8 @@ export interface Login {
   username?: string;
   password?: string;
   database?: string;
+  /** The address is that of a Sentinel, which has the same password. */
+  masterName?: string;
 }
 
 /** The database's usual driver, with its default settings. */

@@ -18,4 +18,12 @@ export const shapes: Shape[] = [
     ],
     isUndone: true,
   },
+  {
+    chart: 'redis-sentinel',
+    workload: 'statefulset/queue-redis-node',
+    login: { host: 'queue-redis', port: 26_379, password: 'for-both', masterName: 'queue' },
+    prints: [/master name queue, and its password/, /masterName: queue/, /service\/queue-redis-headless/],
+    failsOver: true,
+    isUndone: true,
+  },
 ];
