@@ -65,9 +65,10 @@ async function play(
   if (!keeps)
     cleanup.defer(async () => void (await kubectl.feed('delete', listOf(namespaces), '--wait=false')));
   await kubectl.feed('apply', listOf(namespaces));
-  // Members may run a container of Quorate's image.
+  // Backup pods and some members' containers run Quorate's image.
   if (bench.kubernetes === 'real' && bench.pullSecret)
-    await kubectl.feed('apply', inNamespace(bench.pullSecret, name));
+    for (const { metadata } of namespaces)
+      await kubectl.feed('apply', inNamespace(bench.pullSecret, metadata.name));
   await kubectl.feed('apply', listOf(objects));
   await untilReady(kubectl, objects);
   const launcher = app.losesNode ? await launcherApart(kubectl, name) : [];

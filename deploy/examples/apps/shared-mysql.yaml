@@ -17,5 +17,5 @@ spec:
     - { name: rails }                        # Its join tables have no primary key, and get an invisible one.
   databases:
     - { name: wiki, owner: wiki }
-    - { name: mlflow, owner: mlflow }
+    - { name: mlflow, owner: mlflow, characterSet: utf8mb4 }
     - { name: rails, owner: rails }

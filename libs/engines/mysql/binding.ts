@@ -14,7 +14,8 @@ const singleUris = (base: string, authority: string | undefined): Record<string,
   }),
   'rails-uri': withParameters(base.replace('mysql:', 'mysql2:'), {
     connect_timeout: connectMs / 1000,
-    ...(authority && { ssl_mode: 'verify_identity' }),
+    // With MariaDB's library, Ruby's mysql2 knows only the second.
+    ...(authority && { ssl_mode: 'verify_identity', sslverify: true }),
   }),
 });
 

@@ -26,7 +26,12 @@ export const app: App = {
         const both = await Promise.all([0, 1].map(progressOf)).catch(() => undefined);
         return both?.every(({ step }) => step >= due) ? both[0] : undefined;
       }
-      const { workers, resumedAt, step, weight = 0 } = await until('both workers train', whenTrained, 400_000);
+      const {
+        workers,
+        resumedAt,
+        step,
+        weight = 0,
+      } = await until('both workers train', whenTrained, 400_000);
       assert.equal(workers, 2);
       assert.ok(Math.abs(weight - 3) < 0.1, `the model has not converged: its weight is ${weight}`);
       // The newest step may not have been saved.
