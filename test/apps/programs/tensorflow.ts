@@ -13,7 +13,15 @@ interface Progress {
 export const app: App = {
   packages: {
     conda: ['python=3.12', 'pip'],
-    build: ['conda/bin/python', '-m', 'pip', 'install', '--no-compile', 'tensorflow-cpu==2.22.1'],
+    build: [
+      'conda/bin/python',
+      '-m',
+      'pip',
+      'install',
+      '--no-compile',
+      'tensorflow-cpu==2.22.1',
+      'numpy==2.3.5',
+    ],
   },
   inImage: { '/usr/local': 'conda/' },
   async start(place) {
