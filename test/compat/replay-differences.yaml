@@ -278,3 +278,7 @@
 - why: The restore script of new PostgreSQL pods also loads a backup of the type dump.
   90858537:
     createPod spec.initContainers: staging
+
+- why: The start script of new MySQL pods knows convertToInnodb.
+  90858537:
+    createPod spec.containers.command: mysql

@@ -49,6 +49,8 @@ export const lacking = (all: string[], some: string[]): string[] => [
 const widenings: [from: string, to: string][] = [
   [' required ', ' '],
   ['pattern="^[a-z][a-z0-9_]*$"', 'pattern="^[a-z][a-z0-9_-]*$"'],
+  ['pattern="^[a-z][a-z0-9_]*$"', 'pattern="^[A-Za-z][A-Za-z0-9_-]*$"'],
+  ['pattern="^[a-z][a-z0-9_-]*$"', 'pattern="^[A-Za-z][A-Za-z0-9_-]*$"'],
   ['minimum=3 ', 'minimum=1 '],
 ];
 

@@ -22,7 +22,7 @@ export interface Restore {
 }
 
 const seed = Number(process.env['SEED'] ?? Date.now() % 1e6);
-console.log(`Rerun with: SEED=${seed} node --test ${process.argv[1]}`);
+console.log(`Rerun with: SEED=${seed} npx node --test ${process.argv[1]}`);
 
 export function restorer(
   driver: BackupDriver,

@@ -555,7 +555,7 @@ tenancy:
     guards:
       its namespace is no tenant: ["namespace !== host.namespace", false]
       its name lacks the prefix: ["!owns(tenant, name)", false]
-      its name belongs to a tenant: ["each !== tenant && owns(each, name)", false]
+      its name belongs to a tenant: ["each !== tenant && owns(each, caseOf(kind, name))", false]
       its name is in the spec of the cluster: ["listed.get(keyOf(name))", undefined]
       its name is reserved: ["whyInvalid?.(name)", undefined]
       another resource holds the name: ["held.get(keyOf(name))", undefined]
@@ -614,7 +614,7 @@ tenancy:
     guards:
       two prefixes overlap: ["reaches(`${prefix}_*`, other)", false]
       a prefix is reserved: ["reserved.test(prefix)", false]
-      a prefix covers a database of the spec: ["owns(each, name)", false]
+      a prefix covers a database of the spec: ["owns(each, field === 'topics' ? name : name.toLowerCase())", false]
       its pattern can match the keys of a tenant: ["head !== pattern", false]
   - file: libs/engines/kafka/topic-resources.ts
     tests: libs/engines/guards-tenancy.test.ts

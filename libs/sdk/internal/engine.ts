@@ -1,5 +1,6 @@
 /** As plan.ts, with what does I/O: for clients, steps, simulators and backup drivers. */
 
+export { failureOf, hasSecretSql, withSourcesRead } from '../../members/auth/init-sql-sources.ts';
 export { byteReader } from '../../members/backup/byte-reader.ts';
 export { isReady, lostNodeOf, readJobPod } from '../../members/backup/job-pod.ts';
 export {

@@ -13,6 +13,7 @@ export {
   resourceTypes,
 } from '../../kube/object.ts';
 export { roleCommands } from '../../members/advice.ts';
+export { ownersInitSql } from '../../members/auth/init-sql-sources.ts';
 export {
   type Passwords,
   passwordSecretName,

@@ -6,7 +6,6 @@ export { howToStartEmpty } from '../../members/advice.ts';
 export type { BindingDialect } from '../../members/auth/binding.ts';
 export { clientTimeouts, withParameters } from '../../members/auth/client-timeouts.ts';
 export { passwordLine, passwordVariables } from '../../members/auth/password.ts';
-export { ownersInitSql } from '../../members/auth/init-sql-sources.ts';
 export { databaseSetup, initSql, type Setup, setupLimitMs } from '../../members/auth/setup.ts';
 export { clientNameOf } from '../../members/auth/user-bindings.ts';
 export { rolesIn, type UserOptions, userOptions, withOptions } from '../../members/auth/user-options.ts';

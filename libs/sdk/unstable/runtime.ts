@@ -31,7 +31,6 @@ export { observeSourcePod } from '../../members/source/observe.ts';
 export { sourceTls } from '../../members/source/tls.ts';
 export { endSessions } from '../../members/steps/actions/sessions.ts';
 export { sharedSteps } from '../../members/steps/actions/table.ts';
-export { failureOf, hasSecretSql, withSourcesRead } from '../../members/auth/init-sql-sources.ts';
 export { loginOf } from '../../members/steps/actions/users.ts';
 export { asFact, batchSize, hostOf, listResources, withMore } from '../../members/tenants/observe.ts';
 export { deleteData, unlessReported } from '../../members/tenants/status.ts';

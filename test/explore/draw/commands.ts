@@ -44,4 +44,5 @@ export const excusedCommands: Record<string, string> = {
   new: noCluster,
   crd: noCluster,
   completion: noCluster,
+  convert: "It reads another operator's resources, and changes nothing",
 };

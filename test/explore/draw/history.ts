@@ -142,10 +142,10 @@ function drawRound(drawing: Drawing): Step[] {
     [3, () => drawPlannedEdit(drawing)],
     [!isSingle && 3, () => drawExplainedFault(drawing)],
     [reaches.includes('pod') && 4, () => [drawStarvation(random), ...end]],
-    [hasDisks && 7, () => alone('hang-disk', reaches.includes('nodes') ? 'fail-disk' : 'hang-disk')],
-    [hasDisks && 8, () => alone('isolate-from-peers')],
+    [hasDisks && 8, () => alone('hang-disk', reaches.includes('nodes') ? 'fail-disk' : 'hang-disk')],
+    [hasDisks && 9, () => alone('isolate-from-peers')],
     [
-      7,
+      8,
       () => [{ do: 'close-window' }, { do: 'edit', spec: random.pick(ofPod).spec }, { do: 'backup' }, ...end],
     ],
     [1, () => [{ do: 'change', spec: random.pick(ofPod).spec }, { do: 'compare' }]],
@@ -182,11 +182,7 @@ function drawRound(drawing: Drawing): Step[] {
     [keepsPrimary && hasDisks && 2, () => [{ do: 'short-stalls' }, { do: 'compare' }]],
     [
       'users' in (engine.schema.properties ?? {}) && !('users' in start) && 2,
-      () => [{ do: 'change-user-password' }, { do: 'settle' }],
-    ],
-    [
-      'users' in (engine.schema.properties ?? {}) && !('users' in start) && 2,
-      () => [{ do: 'declare-logins' }, { do: 'settle' }],
+      () => [{ do: random.pick(['change-user-password', 'declare-logins']) }, { do: 'settle' }],
     ],
     [
       // The user's own certificate lacks their names.
@@ -203,13 +199,11 @@ function drawRound(drawing: Drawing): Step[] {
 /** A tenant restores its table, while something else happens in one phase of that. */
 function drawTableRestore(drawing: Drawing, edits: Edit[]): Step[] {
   const { random } = drawing;
-  // On a smaller volume, the restore is rightly refused.
-  const roomy = edits.filter(({ spec }) => Object(spec['storage']).size === undefined);
   const meanwhile = choose<() => Step[]>(random, [
     [3, () => drawFault(drawing)],
     [2, () => [{ do: 'kill-restore-pod' }]],
     [1, () => [{ do: 'switchover', member: 'follower' }]],
-    [roomy.length > 0 && 1, () => [{ do: 'edit', spec: random.pick(roomy).spec }]],
+    [1, () => [{ do: 'edit', spec: random.pick(edits).spec }]],
     [1, () => [{ do: 'backup' }, { do: 'change-schema', name: String(random.below(1e6)) }]],
     [1, () => [{ do: 'quorate', command: 'drops KEY' }]],
   ]);
