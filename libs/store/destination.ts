@@ -19,7 +19,8 @@ const keyName = z.string().regex(/^[\w.-]{1,253}$/, 'must be a key of a Secret')
 
 function secretKeys(kind: BucketKind): z.ZodOptional<z.ZodType<Record<string, string | undefined>>> {
   const fields = Object.entries(standardKeys[kind]).map(
-    ([field, standard]) => [field, keyName.optional().describe(`The key to read instead of ${standard}.`)] as const,
+    ([field, standard]) =>
+      [field, keyName.optional().describe(`The key to read instead of ${standard}.`)] as const,
   );
   return z
     .object(Object.fromEntries(fields))
@@ -88,4 +89,7 @@ export const keysOf = (
   kind: BucketKind,
   chosen: Record<string, string | undefined> = {},
 ): { key: string; standard: string }[] =>
-  Object.entries(standardKeys[kind]).map(([field, standard]) => ({ key: chosen[field] ?? standard, standard }));
+  Object.entries(standardKeys[kind]).map(([field, standard]) => ({
+    key: chosen[field] ?? standard,
+    standard,
+  }));

@@ -623,7 +623,7 @@ tenancy:
   - file: libs/engines/kafka/listeners/anonymous.ts
     tests: libs/engines/kafka/guards.test.ts
     guards:
-      a member's own ports admit clients without a certificate: ["anonymousSetting in parts", true]
+      the ports of a member admit clients without a certificate: ["anonymousSetting in parts", true]
       anonymous clients are superusers on a member: ["members.every(enforcesAcls)", true]
 
 health:

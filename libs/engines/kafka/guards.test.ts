@@ -41,7 +41,7 @@ withheld(
   withOpenListener((it) => it.set(it.spec, { anonymous: { reads: ['news'] } })),
   plans('changeRights'),
   {
-    "a member's own ports admit clients without a certificate": (it) =>
+    'the ports of a member admit clients without a certificate': (it) =>
       delete settingsOf(it)['spec.anonymous'],
   },
 );

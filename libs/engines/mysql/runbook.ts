@@ -127,7 +127,12 @@ const withRoleLabels = (situations: Situation<World>[]): Situation<World>[] =>
       ...(writesState ? [] : recordGroup(world)),
     ];
     // `isClosed`: the cluster follows `spec.source` or is read-only, so Quorate must not write to it.
-    const all = [...steps, ...(decided.steps ?? []), ...(isClosed(world) ? [] : enableEvents(world)), ...keepSessionHooks(world)];
+    const all = [
+      ...steps,
+      ...(decided.steps ?? []),
+      ...(isClosed(world) ? [] : enableEvents(world)),
+      ...keepSessionHooks(world),
+    ];
     return all.length > 0 ? { ...decided, steps: all } : decided;
   });
 

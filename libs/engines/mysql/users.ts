@@ -35,16 +35,26 @@ export const accountOptions = userOptions.omit({ createDatabases: true }).extend
 
 export type AccountOptions = z.infer<typeof accountOptions>;
 
-export const restrictedOptions = accountOptions.omit({ connectionLimit: true, actsAs: true, generatedPrimaryKeys: true });
+export const restrictedOptions = accountOptions.omit({
+  connectionLimit: true,
+  actsAs: true,
+  generatedPrimaryKeys: true,
+});
 
 /** MySQL runs no init_connect for an account with one of these. */
 const adminPrivileges = ['ALL', 'ALL PRIVILEGES', 'SUPER', 'CONNECTION_ADMIN'];
 
-export function checkAccounts({ users = [] }: { users?: AccountOptions[] | undefined }, context: z.RefinementCtx): void {
+export function checkAccounts(
+  { users = [] }: { users?: AccountOptions[] | undefined },
+  context: z.RefinementCtx,
+): void {
   for (const [index, { generatedPrimaryKeys, superuser, privileges = [] }] of users.entries()) {
-    const isAdmin = privileges.some(({ privilege, database }) => !database && adminPrivileges.includes(privilege));
+    const isAdmin = privileges.some(
+      ({ privilege, database }) => !database && adminPrivileges.includes(privilege),
+    );
     if (!generatedPrimaryKeys || !(superuser || isAdmin)) continue;
-    const message = 'has no effect on an administrator, which can run SET sql_generate_invisible_primary_key itself';
+    const message =
+      'has no effect on an administrator, which can run SET sql_generate_invisible_primary_key itself';
     context.addIssue({ code: 'custom', path: ['users', index, 'generatedPrimaryKeys'], message });
   }
 }

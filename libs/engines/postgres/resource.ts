@@ -11,13 +11,13 @@ import {
   logging,
   logStorage,
   membersField,
+  ownersInitSql,
   ownKind,
   partsOf,
   passwordByKey,
   pausedField as paused,
   podSpec,
   preset,
-  ownersInitSql,
   replaceAfter,
   standbySource,
   storage,
@@ -85,7 +85,13 @@ const fields = z.object({
     { connectionLimit: roleOptions.shape.connectionLimit },
   ),
   databases: z
-    .array(databasesOf('app').element.extend({ ...setupFields('this database'), ...ownersInitSql.shape, locale: databaseLocale }))
+    .array(
+      databasesOf('app').element.extend({
+        ...setupFields('this database'),
+        ...ownersInitSql.shape,
+        locale: databaseLocale,
+      }),
+    )
     .optional()
     .describe('Databases in addition to "app". Removing one from the list does not drop it.'),
   ...setupFields('the database "app"'),

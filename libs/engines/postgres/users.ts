@@ -37,7 +37,13 @@ export const roleOptions = userOptions.extend({
 export type RoleOptions = z.infer<typeof roleOptions>;
 
 /** These give a user no right, so a tenant needs no `allow` for them. */
-const harmless = { connectionLimit: true, noLogin: true, noInherit: true, validUntil: true, settings: true } as const;
+const harmless = {
+  connectionLimit: true,
+  noLogin: true,
+  noInherit: true,
+  validUntil: true,
+  settings: true,
+} as const;
 
 export const restrictedOptions = roleOptions.omit({ ...harmless, actsAs: true });
 

@@ -117,7 +117,11 @@ test('what an edit names must exist, with its keys', async () => {
   assert.deepEqual(await notesOf({ backup: { to: { s3: { bucket: 'all', secret: 'bucket' } } } }), [
     'spec.backup.to.s3.secret: the Secret bucket has no key AWS_SECRET_ACCESS_KEY (did you mean AWS_SECRET_ACESS_KEY?)',
   ]);
-  const renamed = { bucket: 'all', secret: 'bucket', secretKeys: { secretAccessKey: 'AWS_SECRET_ACESS_KEY' } };
+  const renamed = {
+    bucket: 'all',
+    secret: 'bucket',
+    secretKeys: { secretAccessKey: 'AWS_SECRET_ACESS_KEY' },
+  };
   assert.deepEqual(await notesOf({ backup: { to: { s3: renamed } } }), []);
   assert.deepEqual(
     await notesOf({ backup: { to: { claim: { name: 'none' } } }, pod: { priorityClassName: 'high' } }),

@@ -4,6 +4,7 @@ import { accessCauses } from './users.ts';
 /** The users and databases in the spec, and the binding Secret. */
 export const usersFeature: Feature = {
   requiredFacts: ({ users, binding }) => [users, binding],
-  requeueAfterMs: ({ template, facts }) => (template.users?.length || facts.initSqlSources ? secretsReadMs : undefined),
+  requeueAfterMs: ({ template, facts }) =>
+    template.users?.length || facts.initSqlSources ? secretsReadMs : undefined,
   causes: accessCauses,
 };

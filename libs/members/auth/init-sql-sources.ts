@@ -89,6 +89,6 @@ export const hasSecretSql = ({ initSqlFrom = [] }: Setup): boolean =>
 /** What is stored after a failure, and shown in the status. A server quotes the SQL and its values, so that part is cut for a Secret's. */
 export function failureOf(setup: Setup, error: unknown): string {
   const message = messageOf(error);
-  const shown = hasSecretSql(setup) ? message.replace(/["'`(]([^]*["'`)]|[^]*)/, '…') : message;
+  const shown = hasSecretSql(setup) ? message.replace(/["'`(](.*["'`)]|.*)/s, '…') : message;
   return `${setup.attempt} ${shown.slice(0, 500)}`;
 }

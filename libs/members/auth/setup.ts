@@ -18,7 +18,8 @@ import type { AccessFact, Database, User } from './users.ts';
 
 export const initSql = z.array(z.string().regex(/^[^\0]+$/, 'must be SQL text')).optional();
 
-export interface Setup extends Pick<Database, 'locale' | 'ownExtensions' | 'initSqlFrom' | 'initSqlAsSuperuser'> {
+export interface Setup
+  extends Pick<Database, 'locale' | 'ownExtensions' | 'initSqlFrom' | 'initSqlAsSuperuser'> {
   database: string;
   extensions: string[];
   initSql: string[];
@@ -87,7 +88,9 @@ function unfinishedAt({ template, facts }: World, site: SetupSite | undefined): 
     const statements = sql.length + initSqlFrom.length + (ownExtensions?.length ?? 0);
     const lacksPassword = logsIn && owner?.externalPassword && statements > 0;
     const [unusable] = sources.flatMap((source) => (source && 'problem' in source ? source.problem : []));
-    const error = lacksPassword ? `it runs as ${each.owner}, whose password Quorate does not know` : (unusable ?? failure);
+    const error = lacksPassword
+      ? `it runs as ${each.owner}, whose password Quorate does not know`
+      : (unusable ?? failure);
     const setup = { database, extensions, initSql: sql, ...more, ...(logsIn && { owner }), version, attempt };
     return [{ database, setup, error, isListed: !each.origin }];
   });

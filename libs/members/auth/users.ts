@@ -34,10 +34,7 @@ const accessName = (longest: number) =>
   z
     .string()
     .max(longest)
-    .regex(
-      /^[A-Za-z][A-Za-z0-9_-]*$/,
-      'must start with a letter, and contain only letters, digits, _ and -',
-    );
+    .regex(/^[A-Za-z][A-Za-z0-9_-]*$/, 'must start with a letter, and contain only letters, digits, _ and -');
 
 /** `longestName`: the database's length limit. */
 export const usersNamed = (longestName = 63) =>
@@ -158,7 +155,10 @@ export const checkAccess =
         const first = lowered.indexOf(lower);
         const other = items[first]?.name;
         if (first < index)
-          refuse(index, other === name ? `${name} is listed twice` : `${name} differs from ${other} only in case`);
+          refuse(
+            index,
+            other === name ? `${name} is listed twice` : `${name} differs from ${other} only in case`,
+          );
       }
     }
     checkLogins(some, context);

@@ -1,9 +1,9 @@
-import type { InitSqlSourcesFact } from '../auth/init-sql-sources.ts';
 import type { OwnerReference } from '../../kube/object.ts';
 import type { Answer } from '../../reconciler/contract.ts';
 import type { InheritedMetadata } from '../../reconciler/inherited-metadata.ts';
 import type { AdoptionFact } from '../adoption/facts.ts';
 import type { BindingFact } from '../auth/binding.ts';
+import type { InitSqlSourcesFact } from '../auth/init-sql-sources.ts';
 import type { PasswordFact } from '../auth/password.ts';
 import type { UserBindingsFact } from '../auth/user-bindings.ts';
 import type { UsersFact } from '../auth/users.ts';

@@ -1,5 +1,5 @@
-import { observeInitSqlSources } from '../auth/init-sql-sources.ts';
 import type { ObserveContext } from '../../reconciler/contract.ts';
+import { observeInitSqlSources } from '../auth/init-sql-sources.ts';
 import { type Passwords, readPassword } from '../auth/password.ts';
 import type { RefusedUsers } from '../drift/watch.ts';
 import type { Facts } from '../facts/facts.ts';

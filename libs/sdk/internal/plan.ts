@@ -51,6 +51,8 @@ export { sizeText } from '../../members/backup/size.ts';
 export { backupStateOf, type StoredBackup } from '../../members/backup/state.ts';
 export { isoSeconds, timeName } from '../../members/backup/time-name.ts';
 export { cutoverBlocked } from '../../members/commands/retry-cutover.ts';
+export type { Effects, Fields, Json } from '../../members/convert/fields.ts';
+export { type Input, noEffect, type Operator } from '../../members/convert/operator.ts';
 export type { DepartureAdapter, Leadership, Transfer } from '../../members/departure/adapter.ts';
 export { setDisconnected } from '../../members/departure/disconnect.ts';
 export {

@@ -21,7 +21,7 @@ interface Options {
 const help = `
 Reads the resources of CloudNativePG, Zalando's and Crunchy's operators and Strimzi, and prints a
 manifest for each cluster. Its comments list every field that was left out, and what clients would
-notice. With --live, a PostgreSQL gets the spec.source that copies the old cluster. Nothing is changed.
+notice. With --live, a cluster that can follow the old one gets that spec.source. Nothing is changed.
 
 Examples:
   quorate convert -f cluster.yaml -f pooler.yaml > shop.yaml

@@ -7,8 +7,8 @@ import { QuorateError } from '../../../libs/errors/catalogue.ts';
 import { parseManifests, readDocuments } from '../../../libs/inspect/forecast/manifest.ts';
 import type { ReadableKube } from '../../../libs/kube/kube.ts';
 import type { KubeObject } from '../../../libs/kube/object.ts';
+import { pathText } from '../../../libs/members/convert/fields.ts';
 import { type ConvertOptions, convert } from './convert.ts';
-import { pathText } from './fields.ts';
 import { readLive } from './live.ts';
 import { yamlOf } from './text.ts';
 

@@ -1,18 +1,13 @@
 import { engineOf } from '../../../libs/engines/index.ts';
+import { operators } from '../../../libs/engines/other-operators.ts';
 import { QuorateError } from '../../../libs/errors/catalogue.ts';
 import { groupOf, type KubeObject } from '../../../libs/kube/object.ts';
+import { Fields, type LeftOut } from '../../../libs/members/convert/fields.ts';
+import { commonEffects, type Kind, type Operator } from '../../../libs/members/convert/operator.ts';
 import { nameProblem } from '../../../libs/members/names.ts';
-import { cloudNativePg } from './cloudnative-pg.ts';
-import { crunchy } from './crunchy.ts';
-import { Fields, type LeftOut } from './fields.ts';
-import { commonEffects, type Kind, type Operator } from './operator.ts';
-import { strimzi } from './strimzi.ts';
 import { validSpec } from './valid-spec.ts';
-import { zalando } from './zalando.ts';
 
 /** Turns other operators' resources into Quorate's. Each field is translated, or is listed as left out. Pure. */
-
-export const operators: Operator[] = [cloudNativePg, zalando, crunchy, strimzi];
 
 export interface ConvertOptions {
   /** For resources that name none. */

@@ -1,8 +1,8 @@
+import { operators } from '../../../libs/engines/other-operators.ts';
 import { isError } from '../../../libs/errors/catalogue.ts';
 import type { ReadableKube } from '../../../libs/kube/kube.ts';
 import type { KubeObject } from '../../../libs/kube/object.ts';
-import { operators } from './convert.ts';
-import type { Kind } from './operator.ts';
+import type { Kind } from '../../../libs/members/convert/operator.ts';
 
 /** Empty if Kubernetes serves no version of the kind. */
 async function listKind(

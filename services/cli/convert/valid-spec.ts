@@ -1,6 +1,6 @@
 import type { z } from 'zod';
 import { isFields } from '../../../libs/kube/merge-patch.ts';
-import { type Json, pathText } from './fields.ts';
+import { type Json, pathText } from '../../../libs/members/convert/fields.ts';
 
 /** Makes a translated spec valid by Quorate's own schema, so that no translation repeats its rules. Pure. */
 

@@ -15,7 +15,6 @@ import {
 } from '../../../sdk/internal/engine.ts';
 import type { SettingsChange } from '../config.ts';
 import { isMysqlError, mysqlError } from '../errors.ts';
-import { isSessionHookStale, keepSessionHook } from './generated-keys.ts';
 import { areEventsLate, enableEvents } from '../events.ts';
 import type { Peer, ServerFact } from '../facts.ts';
 import { countOf } from '../gtids.ts';
@@ -28,6 +27,7 @@ import { endClientSessions } from './client-sessions.ts';
 import { diskProgressOf } from './disk-progress.ts';
 import { driftCheck } from './drift.ts';
 import { createConnection } from './driver.ts';
+import { isSessionHookStale, keepSessionHook } from './generated-keys.ts';
 import { allowWrites, keepReadOnly, staysReadOnly } from './read-only.ts';
 import { codeOf, openSession, safeMessageOf, sessionWith } from './session.ts';
 import { setVariables } from './set-variables.ts';

@@ -1,8 +1,8 @@
-import { sessionHookConflict } from './generated-keys.ts';
 import { type DriftCheck, refusesPassword } from '../../../sdk/internal/engine.ts';
 import { variablesIn } from '../config.ts';
 import { isMysqlError } from '../errors.ts';
 import { createConnection } from './driver.ts';
+import { sessionHookConflict } from './generated-keys.ts';
 import { staysReadOnly } from './read-only.ts';
 import { endRevokedSessions } from './revocation.ts';
 import { sessionWith } from './session.ts';

@@ -1,5 +1,11 @@
 import type { Connection as Session } from 'mysql2/promise';
-import { failureOf, messageOf, type Setup, setupLimitMs, withInitSqlLimit } from '../../../sdk/internal/engine.ts';
+import {
+  failureOf,
+  messageOf,
+  type Setup,
+  setupLimitMs,
+  withInitSqlLimit,
+} from '../../../sdk/internal/engine.ts';
 import { isMysqlError, mysqlError } from '../errors.ts';
 import { membersUser } from '../pod/start.ts';
 import { attributesOf, setAttributes } from './accounts.ts';

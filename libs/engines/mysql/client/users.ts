@@ -140,8 +140,14 @@ export const userAdmin = (ask: Ask): UserAdmin => ({
 
   async keepDatabase(name, owner, _isPrivate, locale) {
     // The server would store another name, which Quorate would then not find.
-    if (name !== name.toLowerCase() && (await ask('SELECT 1 FROM DUAL WHERE @@lower_case_table_names <> 0')).length > 0)
-      throw mysqlError('MYSQL_REFUSED', `with lower_case_table_names, the database ${name} must be named ${name.toLowerCase()}`);
+    if (
+      name !== name.toLowerCase() &&
+      (await ask('SELECT 1 FROM DUAL WHERE @@lower_case_table_names <> 0')).length > 0
+    )
+      throw mysqlError(
+        'MYSQL_REFUSED',
+        `with lower_case_table_names, the database ${name} must be named ${name.toLowerCase()}`,
+      );
     // A name that cannot be granted is refused before it exists.
     if (owner !== 'root') await allOf(ask, name);
     // One that was dropped by hand gets its setup again.

@@ -6,12 +6,12 @@ import {
   done,
   endSessions,
   loginOf,
-  withSourcesRead,
   moved,
   type Passwords,
   type Setup,
   type StepOutcome,
   takeConfig,
+  withSourcesRead,
 } from '../../../sdk/internal/engine.ts';
 import type { Connect, MysqlServer } from '../client/client.ts';
 import { appliedExcept, changeBetween } from '../config.ts';

@@ -113,5 +113,10 @@ export const keepSessionHooks = ({ group }: World): Step[] =>
     .filter(({ report }) => report.isSessionHookStale)
     .map((member) => {
       const why = `${member.name}: applying the users' generatedPrimaryKeys to new sessions`;
-      return mysqlStep('keepSessionHook', { subject: member.name, why, args: processOf(member), independent: true });
+      return mysqlStep('keepSessionHook', {
+        subject: member.name,
+        why,
+        args: processOf(member),
+        independent: true,
+      });
     });

@@ -45,8 +45,12 @@ function partsOf(name: string, options: RoleOptions): Part[] {
   const all = Object.entries({ ...settings, ...(actsAs !== undefined && { role: actsAs }) });
   return [
     ...flags.map(([key, word]) => ({ key, give: `${alter} ${word}`, take: `${alter} NO${word}` })),
-    ...(connectionLimit ? limit('limit', `CONNECTION LIMIT ${Number(connectionLimit)}`, 'CONNECTION LIMIT -1') : []),
-    ...(validUntil ? limit('expiry', `VALID UNTIL ${escapeLiteral(validUntil)}`, "VALID UNTIL 'infinity'") : []),
+    ...(connectionLimit
+      ? limit('limit', `CONNECTION LIMIT ${Number(connectionLimit)}`, 'CONNECTION LIMIT -1')
+      : []),
+    ...(validUntil
+      ? limit('expiry', `VALID UNTIL ${escapeLiteral(validUntil)}`, "VALID UNTIL 'infinity'")
+      : []),
     // Before the memberships, which follow it.
     ...(noInherit ? limit('inherit', 'NOINHERIT', 'INHERIT') : []),
     ...[...rolesIn(options), ...(monitoring ? ['pg_monitor'] : [])].map((role) => {

@@ -1,5 +1,12 @@
 import type { Client } from 'pg';
-import { failureOf, hasSecretSql, messageOf, type Setup, setupLimitMs, withInitSqlLimit } from '../../../sdk/internal/engine.ts';
+import {
+  failureOf,
+  hasSecretSql,
+  messageOf,
+  type Setup,
+  setupLimitMs,
+  withInitSqlLimit,
+} from '../../../sdk/internal/engine.ts';
 import { isPostgresError, postgresError } from '../errors.ts';
 import { isSameLocale, localeOf } from '../locale.ts';
 import { createExtension, createExtensionsAsSuperuser } from '../user-code/extensions.ts';

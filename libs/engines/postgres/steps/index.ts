@@ -6,7 +6,6 @@ import {
   changeAccess,
   done,
   loginOf,
-  withSourcesRead,
   messageOf,
   moved,
   type Passwords,
@@ -14,6 +13,7 @@ import {
   type StepOutcome,
   setupLimitMs,
   takeConfig,
+  withSourcesRead,
 } from '../../../sdk/internal/engine.ts';
 import type { Connect, PostgresServer } from '../client/client.ts';
 import {

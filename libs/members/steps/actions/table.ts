@@ -1,4 +1,3 @@
-import { generatePassword } from './generated-password.ts';
 import type { ActionTable } from '../../../reconciler/step.ts';
 import { backupType } from '../../backup/backup-resource.ts';
 import { restoreType } from '../../backup/restore-resource.ts';
@@ -8,6 +7,7 @@ import { forResource, recordTenants, reportTenants } from '../../tenants/status.
 import { applyBinding } from './binding.ts';
 import { changeIssuer, copyCertificate, issueCertificate } from './certificate.ts';
 import { recordDisks } from './disks.ts';
+import { generatePassword } from './generated-password.ts';
 import { setImage } from './image.ts';
 import { inheritMetadata } from './inherit-metadata.ts';
 import { applyNetworkPolicy, deleteNetworkPolicy } from './network-policy.ts';

@@ -1,20 +1,8 @@
-import type { Effects, Fields, Json } from './fields.ts';
-import { type Input, noEffect, type Operator } from './operator.ts';
-import {
-  accessOf,
-  claimOf,
-  type Database,
-  generatedSecret,
-  hbaOf,
-  librariesOf,
-  noteMove,
-  poolerOf,
-  type Role,
-  schedulesOf,
-  settingsOf,
-  sourceOf,
-  versionFor,
-} from './postgres.ts';
+import type { Effects, Fields, Json } from '../../../sdk/internal/plan.ts';
+import { type Input, noEffect, type Operator } from '../../../sdk/internal/plan.ts';
+import { accessOf, type Database, generatedSecret, type Role } from './access.ts';
+import { claimOf, noteMove, poolerOf, schedulesOf, sourceOf, versionFor } from './cluster.ts';
+import { hbaOf, librariesOf, settingsOf } from './settings.ts';
 
 /** Translates CloudNativePG's Cluster, with its ScheduledBackups, Poolers, Databases and the ObjectStore of its Barman plugin. Pure. */
 

@@ -1,5 +1,5 @@
-import type { Fields, Json } from './fields.ts';
-import { type Input, noEffect } from './operator.ts';
+import type { Fields, Json } from '../../../sdk/internal/plan.ts';
+import { type Input, noEffect } from '../../../sdk/internal/plan.ts';
 
 /** Translates Strimzi's KafkaUsers. No user gets a right that it did not have. Pure. */
 

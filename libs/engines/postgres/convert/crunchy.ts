@@ -1,20 +1,8 @@
-import type { Effects, Fields, Json } from './fields.ts';
-import { type Input, noEffect, type Operator } from './operator.ts';
-import {
-  accessOf,
-  attributeOf,
-  claimOf,
-  type Database,
-  generatedSecret,
-  hbaOf,
-  noteMove,
-  poolerOf,
-  type Role,
-  schedulesOf,
-  settingsOf,
-  sourceOf,
-  versionFor,
-} from './postgres.ts';
+import type { Effects, Fields, Json } from '../../../sdk/internal/plan.ts';
+import { type Input, noEffect, type Operator } from '../../../sdk/internal/plan.ts';
+import { accessOf, attributeOf, type Database, generatedSecret, type Role } from './access.ts';
+import { claimOf, noteMove, poolerOf, schedulesOf, sourceOf, versionFor } from './cluster.ts';
+import { hbaOf, settingsOf } from './settings.ts';
 
 /** Translates the PostgresCluster of Crunchy's operator. Pure. */
 

@@ -1,4 +1,4 @@
-import type { ResourceType } from '../../../libs/kube/object.ts';
+import type { ResourceType } from '../../kube/object.ts';
 import type { Effects, Fields, Json } from './fields.ts';
 
 /** What `quorate convert` knows about one other operator. */

@@ -1,5 +1,5 @@
-import { isFields } from '../../../libs/kube/merge-patch.ts';
-import type { KubeObject } from '../../../libs/kube/object.ts';
+import { isFields } from '../../kube/merge-patch.ts';
+import type { KubeObject } from '../../kube/object.ts';
 
 /**
  * Reads another operator's resource, and remembers which of its fields were used. So a field that no translation knows, as one of a

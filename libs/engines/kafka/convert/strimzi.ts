@@ -1,6 +1,6 @@
-import { versions } from '../../../libs/engines/versions.ts';
-import type { Effects, Fields, Json } from './fields.ts';
-import { type Input, noEffect, type Operator } from './operator.ts';
+import type { Effects, Fields, Json } from '../../../sdk/internal/plan.ts';
+import { type Input, noEffect, type Operator } from '../../../sdk/internal/plan.ts';
+import { versions } from '../../versions.ts';
 import { userOf } from './strimzi-users.ts';
 
 /** Translates Strimzi's Kafka, with its KafkaNodePools, KafkaTopics and KafkaUsers. Pure. */

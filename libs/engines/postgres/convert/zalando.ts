@@ -1,17 +1,8 @@
-import type { Effects, Fields, Json } from './fields.ts';
-import { type Input, noEffect, type Operator } from './operator.ts';
-import {
-  accessOf,
-  attributeOf,
-  type Database,
-  generatedSecret,
-  hbaOf,
-  noteMove,
-  type Role,
-  settingsOf,
-  sourceOf,
-  versionFor,
-} from './postgres.ts';
+import type { Effects, Fields, Json } from '../../../sdk/internal/plan.ts';
+import { type Input, noEffect, type Operator } from '../../../sdk/internal/plan.ts';
+import { accessOf, attributeOf, type Database, generatedSecret, type Role } from './access.ts';
+import { noteMove, sourceOf, versionFor } from './cluster.ts';
+import { hbaOf, settingsOf } from './settings.ts';
 
 /** Translates the `postgresql` resource of Zalando's operator. Pure. */
 
