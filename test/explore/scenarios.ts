@@ -213,18 +213,17 @@ export const scenarios: Record<string, Scenario> = {
     return name in teamWorkloads ? [{ steps }] : [];
   },
 
-  /** The timeline has the times of a table of 1 GiB, and of its whole cluster. */
+  /** The timeline has the times of a table of 1 GiB. Its phase `Restoring` is a restore of the whole cluster. */
   'partial-restore-time': ({ name }) =>
     name in teamWorkloads
       ? [
           {
-            start: { members: 1, ...withVolumeOf(name, '8Gi') },
+            start: { members: 1, ...withVolumeOf(name, '12Gi') },
             steps: [
               { do: 'add-teams', name: '1024' },
               settle,
               { do: 'restore-table', name: 'beside' },
               { do: 'check-table' },
-              { do: 'restore-copy', name: 'pitr' },
             ],
           },
         ]

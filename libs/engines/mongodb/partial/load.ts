@@ -15,6 +15,9 @@ import { assertRenamable, type MongoPlan } from './exchange.ts';
 
 /** Copies the part's collections from the scratch cluster. No user's code runs, because validators are bypassed. */
 
+/** About what a load can write in the minute between two checkpoints. */
+const maxJournalBytes = 4 * 1024 ** 3;
+
 interface Loading {
   part: Part;
   destination: Destination;
@@ -60,8 +63,8 @@ export async function openSource(loading: Loading): Promise<PartSource<MongoPlan
     buildsIndexes ||= Number(nindexes) > 1;
   }
   return {
-    // The oplog has every document too, for a while.
-    bytes: 2 * bytes,
+    // The oplog has every document too, for a while. The journal has both until the next checkpoint.
+    bytes: 2 * bytes + Math.min(2 * bytes, maxJournalBytes),
     reservedBytes: buildsIndexes ? await indexBuildReserve(target) : 0,
     gainedRights: [],
     async load(progress) {
