@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { digest } from '../../libs/reconciler/digest.ts';
 import { cacheFolder } from '../../libs/service/cache.ts';
+import { buildGoModule, type GoModule } from '../images/go.ts';
 import { installDebianPackages } from '../support/install.ts';
 
 /** Installs pinned packages from the registries, once for each list. */
@@ -20,6 +21,8 @@ export interface Packages {
   archive?: string;
   /** `NAME=VERSION` of conda-forge, into `conda`. */
   conda?: string[];
+  /** Compiled into `bin`. */
+  go?: GoModule;
   /** Debian's packages, onto this machine. */
   debian?: string[];
   /** A command that runs last, in the folder. */
@@ -40,7 +43,7 @@ const pomOf = (artifacts: string[], bom: string | undefined): string => `<projec
 
 /** Returns the folder. */
 export async function install(packages: Packages): Promise<string> {
-  const { debian, pip, npm, conda, maven, bom, archive, build } = packages;
+  const { debian, pip, npm, conda, go, maven, bom, archive, build } = packages;
   const folder = join(cacheFolder('apps'), digest(packages));
   const done = join(folder, 'installed');
   if (existsSync(done)) return folder;
@@ -74,6 +77,7 @@ export async function install(packages: Packages): Promise<string> {
   }
   if (conda)
     await run('micromamba', 'create', '-q', '-y', '-p', join(folder, 'conda'), '-c', 'conda-forge', ...conda);
+  if (go) await buildGoModule(go, join(folder, 'bin'));
   if (build) await run(...build);
   writeFileSync(done, '');
   return folder;

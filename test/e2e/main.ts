@@ -89,6 +89,7 @@ const namedOnly = [
   ...adoptions,
   'smoke',
   'cert-manager',
+  'postgres-convert',
   'standby-elsewhere',
   'mysql-source-standby',
   'release-upgrade',

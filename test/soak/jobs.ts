@@ -87,7 +87,7 @@ export function longJobs(seed: number): Job[] {
       .flatMap((commit) =>
         upgradesFrom(commit).map((command, index) => job(`upgrade/${commit}-${index + 1}`, ...command)),
       ),
-    ...['under-load', 'postgres-forced', 'mysql-source-standby'].map((name) =>
+    ...['under-load', 'postgres-forced', 'postgres-convert', 'mysql-source-standby'].map((name) =>
       job(`kubernetes/${name}`, 'env', 'IMAGES=explore', fourNodes, '--chart-defaults', name),
     ),
     job('adoption/surroundings', fourNodes, 'adopt-surroundings'),
@@ -107,6 +107,7 @@ export function longJobs(seed: number): Job[] {
       ),
     ),
     job('kubernetes/install', fourNodes, '--install'),
+    job('kubernetes/olm', fourNodes, '--olm'),
     job('kubernetes/monitoring', fourNodes, '--monitoring'),
     job('kubernetes/production', fourNodes, '--production'),
     ...['cert-manager', 'postgres-archive', 'standby-elsewhere'].map((name) =>

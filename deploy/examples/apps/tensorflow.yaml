@@ -33,7 +33,8 @@ data:
 
         weight.assign_sub(0.05 * strategy.reduce("MEAN", strategy.run(gradient), axis=None))
 
-    progress = {"workers": strategy.num_replicas_in_sync, "resumedAt": int(first_step), "step": int(first_step)}
+    resumed_at = int(first_step.numpy())
+    progress = {"workers": strategy.num_replicas_in_sync, "resumedAt": resumed_at, "step": resumed_at}
 
     class Progress(http.server.BaseHTTPRequestHandler):
         def do_GET(self):
@@ -45,7 +46,7 @@ data:
     while True:
         # This raises an error if the other worker is lost. The container then starts again.
         train()
-        progress.update(step=progress["step"] + 1, weight=float(weight))
+        progress.update(step=progress["step"] + 1, weight=float(weight.numpy()))
         if index == 0:
             np.savez("/data/new.npz", weight=progress["weight"], step=progress["step"])
             os.replace("/data/new.npz", "/data/model.npz")
