@@ -2053,7 +2053,7 @@ spec:
                       secretKey:
                         description: The key of the password in that Secret. Defaults to "password".
                         type: string
-                        pattern: ^[\w.-]{1,253}$
+                        pattern: ^[-._a-zA-Z0-9]{1,253}$
                       externalPassword:
                         description: Another tool, such as Vault, sets the password in the database. Quorate manages only the rights,
                           and the binding has no password.
@@ -5948,7 +5948,7 @@ spec:
                       secretKey:
                         description: The key of the password in that Secret. Defaults to "password".
                         type: string
-                        pattern: ^[\w.-]{1,253}$
+                        pattern: ^[-._a-zA-Z0-9]{1,253}$
                       externalPassword:
                         description: Another tool, such as Vault, sets the password in the database. Quorate manages only the rights,
                           and the binding has no password.
@@ -7291,7 +7291,7 @@ spec:
                       secretKey:
                         description: The key of the password in that Secret. Defaults to "password".
                         type: string
-                        pattern: ^[\w.-]{1,253}$
+                        pattern: ^[-._a-zA-Z0-9]{1,253}$
                       externalPassword:
                         description: Another tool, such as Vault, sets the password in the database. Quorate manages only the rights,
                           and the binding has no password.
@@ -9407,7 +9407,7 @@ spec:
                       secretKey:
                         description: The key of the password in that Secret. Defaults to "password".
                         type: string
-                        pattern: ^[\w.-]{1,253}$
+                        pattern: ^[-._a-zA-Z0-9]{1,253}$
                       externalPassword:
                         description: Another tool, such as Vault, sets the password in the database. Quorate manages only the rights,
                           and the binding has no password.
@@ -9627,7 +9627,7 @@ spec:
                               maxLength: 253
                             key:
                               type: string
-                              pattern: ^[\w.-]{1,253}$
+                              pattern: ^[-._a-zA-Z0-9]{1,253}$
                               description: The key with the SQL.
                           required:
                             - key
@@ -12614,7 +12614,7 @@ spec:
                       secretKey:
                         description: The key of the password in that Secret. Defaults to "password".
                         type: string
-                        pattern: ^[\w.-]{1,253}$
+                        pattern: ^[-._a-zA-Z0-9]{1,253}$
                       externalPassword:
                         description: Another tool, such as Vault, sets the password in the database. Quorate manages only the rights,
                           and the binding has no password.
@@ -12832,7 +12832,7 @@ spec:
                               maxLength: 253
                             key:
                               type: string
-                              pattern: ^[\w.-]{1,253}$
+                              pattern: ^[-._a-zA-Z0-9]{1,253}$
                               description: The key with the SQL.
                           required:
                             - key
@@ -12891,7 +12891,7 @@ spec:
                         maxLength: 253
                       key:
                         type: string
-                        pattern: ^[\w.-]{1,253}$
+                        pattern: ^[-._a-zA-Z0-9]{1,253}$
                         description: The key with the SQL.
                     required:
                       - key
@@ -14762,7 +14762,7 @@ spec:
                       secretKey:
                         description: The key of the password in that Secret. Defaults to "password".
                         type: string
-                        pattern: ^[\w.-]{1,253}$
+                        pattern: ^[-._a-zA-Z0-9]{1,253}$
                       rotation:
                         description: Any text, such as a date. Each new value generates a new password.
                         type: string
@@ -17198,7 +17198,7 @@ spec:
                 secretKey:
                   description: The key of the password in that Secret. Defaults to "password".
                   type: string
-                  pattern: ^[\w.-]{1,253}$
+                  pattern: ^[-._a-zA-Z0-9]{1,253}$
                   maxLength: 2048
                 externalPassword:
                   description: Another tool, such as Vault, sets the password in the database. Quorate manages only the rights,

@@ -62,8 +62,8 @@ export const catalogue = {
   COMMAND_FAILED: entry(false, 'the command did not finish', 'Remove the named cause, then retry.'),
   MANIFEST_INVALID: entry(
     false,
-    'the file cannot be planned',
-    'Pass a YAML or JSON manifest of a kind that Quorate manages.',
+    'the manifest cannot be used',
+    'Pass valid YAML or JSON, with resources of the kinds that this command reads.',
   ),
   PLAN_UNFORESEEN: entry(
     false,

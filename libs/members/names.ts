@@ -15,6 +15,9 @@ export interface Cluster extends ClusterName {
 /** `<cluster>-<number>`: the name of the member, its pod and its PVC. */
 export const memberName = (cluster: string, number: number): string => `${cluster}-${number}`;
 
+/** A database user's name as a part of an object's name, which has neither capitals nor underscores. */
+export const userInObjectName = (user: string): string => user.toLowerCase().replaceAll('_', '-');
+
 /** `undefined` if the name is not that of a member of this cluster. */
 export function memberNumber(cluster: string, name: string): number | undefined {
   if (!name.startsWith(`${cluster}-`)) return undefined;

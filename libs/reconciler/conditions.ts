@@ -115,7 +115,7 @@ export const sharedConditions = {
   Open: {
     good: 'False',
     severity: 'warning',
-    titles: { True: 'Open to any client, without a password', False: 'Clients are restricted' },
+    titles: { True: 'Open to any client', False: 'Clients are restricted' },
     meaning: 'Clients need no password, and no NetworkPolicy limits them.',
   },
   Warning: {

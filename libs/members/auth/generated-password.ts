@@ -1,5 +1,6 @@
 import type { Step } from '../../reconciler/contract.ts';
 import { digest } from '../../reconciler/digest.ts';
+import { userInObjectName } from '../names.ts';
 import { metadata } from '../objects/owned.ts';
 import type { PasswordTarget } from '../steps/actions/generated-password.ts';
 import { sharedStep } from '../steps/builder.ts';
@@ -14,7 +15,7 @@ import type { User } from './users.ts';
 
 /** With a dash in place of the dot, it could be the password Secret of another cluster, or of a User. */
 export const generatedSecretName = (cluster: string, user: string): string =>
-  `${cluster}.${user.toLowerCase().replaceAll('_', '-')}-password`;
+  `${cluster}.${userInObjectName(user)}-password`;
 
 export const isGenerated = ({ secret, externalPassword }: User): boolean =>
   secret === undefined && !externalPassword;

@@ -1,10 +1,11 @@
 import { z } from 'zod';
 import { messageOf } from '../../errors/catalogue.ts';
-import { resourceTypes } from '../../kube/object.ts';
+import { type KubeObject, resourceTypes } from '../../kube/object.ts';
 import type { ObserveContext } from '../../reconciler/contract.ts';
 import type { Facts } from '../facts/facts.ts';
 import { entriesOf } from '../objects/secret.ts';
 import type { Template } from '../rules.ts';
+import { keyName } from '../spec/fields.ts';
 import type { Setup } from './setup.ts';
 
 /** Init SQL in Secrets and ConfigMaps. A plan has only their names and versions. The step reads the text. */
@@ -15,10 +16,7 @@ const source = z
   .object({
     secret: objectName.describe('A Secret in this namespace.'),
     configMap: objectName.describe('A ConfigMap in this namespace.'),
-    key: z
-      .string()
-      .regex(/^[\w.-]{1,253}$/, 'must be a key of a Secret or a ConfigMap')
-      .describe('The key with the SQL.'),
+    key: keyName.describe('The key with the SQL.'),
   })
   .refine(({ secret, configMap }) => (secret === undefined) !== (configMap === undefined), {
     error: 'name exactly one of secret and configMap',
@@ -47,18 +45,25 @@ export const titleOf = ({ secret, configMap, key }: InitSqlSource): string =>
 
 type Reading = Pick<ObserveContext, 'key' | 'kube' | 'signal'>;
 
-async function read(
-  { key: { namespace }, kube, signal }: Reading,
-  from: InitSqlSource,
-): Promise<{ sql: string; version: string } | { problem: string }> {
-  const { secret, configMap = '', key } = from;
-  const type = secret === undefined ? resourceTypes.configMap : resourceTypes.secret;
-  const object = await kube.get(type, namespace, secret ?? configMap, signal);
-  const entries: Record<string, string> = secret === undefined ? Object(object?.['data']) : entriesOf(object);
-  const sql = Object.hasOwn(entries, key) ? entries[key] : undefined;
-  if (sql === undefined) return { problem: `the ${titleOf(from)} does not exist` };
-  if (!/^[^\0]+$/.test(sql)) return { problem: `the ${titleOf(from)} is empty, or is no text` };
-  return { sql, version: object?.metadata.resourceVersion ?? '' };
+type Reader = (from: InitSqlSource) => Promise<{ sql: string; version: string } | { problem: string }>;
+
+/** Gets each Secret and ConfigMap once, however many of its keys are read. */
+function createReader({ key: { namespace }, kube, signal }: Reading): Reader {
+  const objects = new Map<string, Promise<KubeObject | undefined>>();
+  return async (from) => {
+    const { secret, configMap = '', key } = from;
+    const [type, name] =
+      secret === undefined ? [resourceTypes.configMap, configMap] : [resourceTypes.secret, secret];
+    const id = `${type.kind}/${name}`;
+    if (!objects.has(id)) objects.set(id, kube.get(type, namespace, name, signal));
+    const object = await objects.get(id);
+    const entries: Record<string, string> =
+      secret === undefined ? Object(object?.['data']) : entriesOf(object);
+    const sql = Object.hasOwn(entries, key) ? entries[key] : undefined;
+    if (sql === undefined) return { problem: `the ${titleOf(from)} does not exist` };
+    if (!/^[^\0]+$/.test(sql)) return { problem: `the ${titleOf(from)} is empty, or is no text` };
+    return { sql, version: object?.metadata.resourceVersion ?? '' };
+  };
 }
 
 export async function observeInitSqlSources(
@@ -66,8 +71,9 @@ export async function observeInitSqlSources(
   template: Template,
 ): Promise<Pick<Facts, 'initSqlSources'>> {
   const sources = [template, ...(template.databases ?? [])].flatMap(({ initSqlFrom = [] }) => initSqlFrom);
+  const read = createReader(context);
   const found = sources.map(async (from) => {
-    const state = await read(context, from).catch((error: unknown) => {
+    const state = await read(from).catch((error: unknown) => {
       context.signal.throwIfAborted();
       return { problem: `the ${titleOf(from)} could not be read: ${messageOf(error)}` };
     });
@@ -78,7 +84,7 @@ export async function observeInitSqlSources(
 
 /** Appends the SQL of the sources to `initSql`. `undefined` if one of them has gone since the plan. */
 export async function withSourcesRead(setup: Setup, context: Reading): Promise<Setup | undefined> {
-  const states = await Promise.all((setup.initSqlFrom ?? []).map((from) => read(context, from)));
+  const states = await Promise.all((setup.initSqlFrom ?? []).map(createReader(context)));
   const scripts = states.flatMap((state) => ('sql' in state ? state.sql : []));
   return scripts.length < states.length ? undefined : { ...setup, initSql: [...setup.initSql, ...scripts] };
 }

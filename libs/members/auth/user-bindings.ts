@@ -1,6 +1,6 @@
 import type { ObserveContext, Step } from '../../reconciler/contract.ts';
 import type { Cause } from '../feature.ts';
-import type { ClusterName } from '../names.ts';
+import { type ClusterName, userInObjectName } from '../names.ts';
 import { metadata } from '../objects/owned.ts';
 import type { Rules, Template } from '../rules.ts';
 import type { ApplyBinding } from '../steps/actions/binding.ts';
@@ -18,7 +18,7 @@ import type { User } from './users.ts';
  */
 
 export const userBindingName = (cluster: string, user: string): string =>
-  `${cluster}-${user.toLowerCase().replaceAll('_', '-')}-binding`;
+  `${cluster}-${userInObjectName(user)}-binding`;
 
 /**
  * The common name of a user's client certificate. That of the members is a Secret's name, which has no colon, so the two never match.

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { resourceTypes } from '../../kube/object.ts';
 import type { ObserveContext } from '../../reconciler/contract.ts';
 import { entriesOf } from '../objects/secret.ts';
+import { keyName } from '../spec/fields.ts';
 
 /** Where a user's password comes from, if Quorate does not generate it. */
 
@@ -13,11 +14,7 @@ export const passwordSource = z.object({
     .describe(
       "Secret with the user's password. Changing the Secret changes the password in the database. Without it, a password is generated.",
     ),
-  secretKey: z
-    .string()
-    .regex(/^[\w.-]{1,253}$/, 'must be a key of a Secret')
-    .optional()
-    .describe('The key of the password in that Secret. Defaults to "password".'),
+  secretKey: keyName.optional().describe('The key of the password in that Secret. Defaults to "password".'),
   externalPassword: z
     .boolean()
     .optional()

@@ -98,12 +98,12 @@ export const refuseSettings =
     }
   };
 
-/** Each kind describes whose password this is. */
-export const secretKey = z
+export const keyName = z
   .string()
-  .regex(/^[-._a-zA-Z0-9]{1,253}$/, 'must be a key of a Secret')
-  .optional()
-  .describe('The key of that Secret, in place of "password".');
+  .regex(/^[-._a-zA-Z0-9]{1,253}$/, 'must be a key of a Secret or a ConfigMap');
+
+/** Each kind describes whose password this is. */
+export const secretKey = keyName.optional().describe('The key of that Secret, in place of "password".');
 
 export const password = z.object({
   secret: z

@@ -81,6 +81,9 @@ function convertCluster(
   };
 }
 
+const titleOf = (document: unknown): string =>
+  `${Object(document).kind ?? 'a document without a kind'}/${Object(Object(document).metadata).name ?? 'without a name'}`;
+
 /** `skipped`: the documents that belong to no converted cluster. */
 export function convert(
   documents: unknown[],
@@ -99,9 +102,12 @@ export function convert(
   );
   if (clusters.length === 0 || missing.length > 0) {
     const kinds = operators.map(({ title, cluster }) => `${cluster.kind} of ${title}`).join(', ');
+    const found = documents.filter((each) => each !== null).map(titleOf);
+    const instead =
+      found.length > 0 ? `${found.slice(0, 5).join(', ')}${found.length > 5 ? ' and more' : ''}` : 'nothing';
     throw new QuorateError(
       'NOT_FOUND',
-      `there is no cluster ${missing.length > 0 ? missing.join(', ') : 'to convert'} among these kinds: ${kinds}`,
+      `there is no cluster ${missing.length > 0 ? missing.join(', ') : 'to convert'} among these kinds: ${kinds}. Found: ${instead}`,
     );
   }
   if (options.name !== undefined && clusters.length > 1)
@@ -113,8 +119,6 @@ export function convert(
     convertCluster(operator, object, objects, options),
   );
   const used = new Set<unknown>(converted.flatMap((each) => each.used));
-  const titleOf = (each: unknown): string =>
-    `${Object(each).kind ?? 'a document'}/${Object(Object(each).metadata).name ?? 'without a name'}`;
   return {
     conversions: converted.map(({ used: _, ...conversion }) => conversion),
     skipped:

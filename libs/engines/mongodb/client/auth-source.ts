@@ -27,7 +27,7 @@ export async function mirrorRoles(ask: AskIn, record: KnownUser | undefined): Pr
     await ask({ updateUser: record.user, roles: rolesOfTwin(record) }, authSource);
 }
 
-/** Takes over an account that exists. With a `password` of `null`, that keeps its own. */
+/** Adopts an account that exists. If `password` is `null`, the account keeps its password. */
 export async function keepTwin(ask: AskIn, record: KnownUser, password: string | null): Promise<void> {
   const { user, customData: { authSource } = {} } = record;
   if (!authSource) return;

@@ -136,7 +136,7 @@ const rename = (
   });
 
 /**
- * Between the two renames, a write creates the collection anew. That one then refuses further writes for a moment, its documents join the
+ * Between the two renames, a write creates the collection again. The new collection then refuses further writes for a moment, its documents join the
  * kept collection, and it is replaced at once. So no acknowledged write is lost.
  */
 async function takeName(

@@ -120,7 +120,13 @@ export async function exchange(
     ...incoming.tables.map((name) => [quoted(from, name), quoted(database, table ?? name)]),
   ];
   await session.ask(`USE ${quoted(database)}`);
-  if (!isRenamed && renames.length > 0) await renameUnderLock(session, renames, old.links, wanted);
+  if (!isRenamed && renames.length > 0)
+    await renameUnderLock(session, renames, old.links, wanted).catch(async (error: unknown) => {
+      // After a lost connection, the rename may have happened.
+      if ((await tablesIn(session, aside)).length === 0)
+        await session.ask(`DROP DATABASE IF EXISTS ${quoted(aside)}`);
+      throw error;
+    });
   try {
     notes.push(...(await createAll(session, wanted.filter(isUnderLock))));
   } finally {

@@ -80,12 +80,6 @@ export const partialDriver: PartialDriver = {
       async discard() {
         await takeOverAll();
         await session.ask(`DROP DATABASE IF EXISTS ${stagingName(part)}`);
-        // An exchange that got no lock has created it, and has moved nothing.
-        const aside = asideDatabase(part, 'replaced');
-        const kept = await session.ask('SELECT 1 FROM information_schema.tables WHERE table_schema = ?', [
-          aside,
-        ]);
-        if (kept.length === 0) await session.ask(`DROP DATABASE IF EXISTS ${quoted(aside)}`);
       },
       async publish(move) {
         await takeOverAll();

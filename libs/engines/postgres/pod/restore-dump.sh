@@ -10,7 +10,7 @@ export HOME=/data
 . libs/engines/postgres/pod/huge-pages.sh
 
 rm -rf loading restored
-# The start script writes this file anew.
+# The start script overwrites this file.
 cp backup/settings.conf settings.conf
 . libs/engines/postgres/pod/locale.sh
 initdb_with_locale --pgdata=loading --username=postgres --data-checksums --encoding=UTF8 --auth-local=trust --auth-host=scram-sha-256 >/dev/null
