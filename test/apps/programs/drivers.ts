@@ -1,17 +1,40 @@
+import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { variableOf } from '../../kubernetes/nodes.ts';
 import type { App } from '../app.ts';
+import type { Mounted, Workplace } from '../workplace.ts';
 
 const file = (name: string): string => join(import.meta.dirname, name);
 
 const modules = 'github.com/jackc/pgx/v5@v5.7.6 github.com/go-sql-driver/mysql@v1.9.3';
 const buildGo = `mkdir go && cd go && printf %s "$0" >main.go && go mod init drivers && go get ${modules} && CGO_ENABLED=0 go build -mod=mod`;
 
+/** drizzle-kit takes nothing but a URL. */
+async function pullSchema(place: Workplace, { entry, file: path }: Mounted): Promise<void> {
+  const [dialect, key] = entry('type') === 'mysql' ? ['mysql', 'mysql2-uri'] : ['postgresql', 'uri'];
+  const program = join(place.packages, 'node_modules/drizzle-kit/bin.cjs');
+  await place.run(
+    [process.execPath, program, 'pull', `--dialect=${dialect}`, `--url=${entry(key)}`, `--out=${dialect}`],
+    {
+      NODE_EXTRA_CA_CERTS: dialect === 'mysql' ? undefined : path('ca.crt'),
+    },
+  );
+  assert.match(readFileSync(join(place.folder, dialect, 'schema.ts'), 'utf8'), /records/);
+}
+
 /** As "Verify the server" in docs/operations/connect.md says. Each driver prints the records in one line. */
 export const app: App = {
   packages: {
-    npm: ['knex@3.1.0', 'sequelize@6.37.7', 'pg@8.16.3', 'mysql2@3.15.2'],
+    npm: [
+      'knex@3.1.0',
+      'sequelize@6.37.7',
+      'pg@8.16.3',
+      'mysql2@3.15.2',
+      'drizzle-kit@0.31.5',
+      'drizzle-orm@0.44.6',
+    ],
+    debian: ['ruby-pg', 'php-cli', 'php-pgsql', 'php-mysql'],
     pip: ['SQLAlchemy==2.0.44', 'psycopg2-binary==2.9.11', 'PyMySQL==1.1.2'],
     build: ['sh', '-c', buildGo, readFileSync(file('drivers.go'), 'utf8')],
   },
@@ -20,6 +43,7 @@ export const app: App = {
       await place.mount('postgres-my-web-binding'),
       await place.mount('mysql-my-web-binding'),
     ];
+    for (const binding of bindings) await pullSchema(place, binding);
     const etcd = await place.mount('etcd-app');
     const program = join(await variableOf('KUBE_CACHE'), 'programs/bin/etcdctl');
     const etcdctl = (...args: string[]) =>
@@ -30,8 +54,8 @@ export const app: App = {
     return async (record) => {
       await etcdctl('put', record, '');
       const lines = [(await etcdctl('get', '', '--prefix', '--keys-only')).replaceAll('\n', ' ')];
-      for (const { folder: BINDING, file: path } of bindings) {
-        const ofGo = {
+      for (const { folder: BINDING, file: path, entry } of bindings) {
+        const trust = {
           PGSSLMODE: 'verify-full',
           PGSSLROOTCERT: path('ca.crt'),
           SSL_CERT_FILE: path('ca.crt'),
@@ -42,7 +66,11 @@ export const app: App = {
             NODE_PATH: join(place.packages, 'node_modules'),
           }),
           await place.run([place.python, '-P', file('drivers.py')], { BINDING }),
-          await place.run([join(place.packages, 'go/drivers')], { BINDING, ...ofGo }),
+          await place.run([join(place.packages, 'go/drivers')], { BINDING, ...trust }),
+          await place.run(['php', file('drivers.php')], { BINDING, ...trust, SSL_CERT_FILE: undefined }),
+          ...(entry('type') === 'mysql'
+            ? []
+            : [await place.run(['ruby', file('drivers.rb')], { BINDING, ...trust })]),
         ];
         lines.push(...outputs.flatMap((output) => output.trim().split('\n')));
       }

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { join } from 'node:path';
 import type { App } from '../app.ts';
 import { consume, kafkaVersion, toolOf, tools } from '../kafka-tools.ts';
 
@@ -6,13 +7,18 @@ const [input, output] = ['streams-plaintext-input', 'streams-wordcount-output'];
 
 /** The word count logs in with its certificate, the producer with SCRAM without TLS, and the consumer with SCRAM and TLS. */
 export const app: App = {
-  packages: { maven: [...tools, `org.apache.kafka:kafka-streams-examples:${kafkaVersion}`] },
+  packages: {
+    maven: [...tools, `org.apache.kafka:kafka-streams-examples:${kafkaVersion}`],
+    pip: ['confluent-kafka==2.12.2'],
+  },
   async start(place) {
     const binding = await place.mount('streams-app-binding');
     assert.match(
       await place.run(toolOf(place, binding, 'TopicCommand', '--describe', '--topic', input)),
       /PartitionCount: 1/,
     );
+    const listTopics = join(import.meta.dirname, 'librdkafka_topics.py');
+    assert.match(await place.run([place.python, '-P', listTopics, binding.folder]), RegExp(input));
     const properties = `${binding.entry('mtls.properties')}bootstrap.servers=${binding.entry('mtls-bootstrap-servers')}\nstate.dir=state\ncommit.interval.ms=1000\n`;
     place.serve(
       place.java(
