@@ -43,7 +43,8 @@ export const declareLogins: Operation = {
         const isNew = () => ![undefined, before?.['password']].includes(bindingOf(name)['password']);
         if (!(await run.until(async () => isNew() && application.logIn(bindingOf(name)), 70_000)))
           return fail(`${name} does not log in with its ${rotation} generated password`);
-        if (before && !(await run.until(async () => !(await application.logIn(before)), 30_000)))
+        const isRefused = async () => !before || !(await run.attempt(application.logIn(before)));
+        if (!(await run.until(isRefused, 30_000)))
           return fail(`${name} still logs in with its previous password`);
         earlier.set(name, bindingOf(name));
       }
