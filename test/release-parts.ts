@@ -40,6 +40,12 @@ export const releaseParts: (Part & { minutes: number })[] = [
     commands: [nodeTest(1, globSync('test/package/*.test.ts').sort(), 1_200_000)],
   },
   {
+    name: 'publish',
+    minutes: 5,
+    about: "the release is pushed to the nodes' registry, and installed from there",
+    commands: [[fourNodes, '--publish']],
+  },
+  {
     name: 'integration',
     minutes: 15,
     about: 'the tests that are too slow for npm test; workers that fail in the middle of a reconcile',

@@ -39,7 +39,7 @@ function groupOf(file: string): Group {
 
 export const sharedTests = (group: Group): string[] =>
   globSync([
-    '{libs,services}/**/*.test.ts',
+    '{deploy,libs,services}/**/*.test.ts',
     'test/{checks,compat,e2e/rbac,e2e/run,explore,explore/checks,faults/run,soak}/*.test.ts',
     'test/faults/input/every-kind.test.ts',
   ])

@@ -17,6 +17,8 @@ export interface Image {
   /** As in the OCI image specification. */
   config: object;
   labels?: Record<string, string>;
+  /** By default, this machine's. */
+  architecture?: string;
 }
 
 export const architecture = process.arch === 'x64' ? 'amd64' : process.arch;
@@ -43,7 +45,7 @@ export async function writeOciArchive(archive: string, image: Image, compression
     const layer = await (compression
       ? addFile('layer.v1.tar+gzip', `${scratch}.gz`)
       : addFile('layer.v1.tar', scratch));
-    const platform = { architecture, os: 'linux' };
+    const platform = { architecture: image.architecture ?? architecture, os: 'linux' };
     const rootfs = { type: 'layers', diff_ids: [diffId ?? layer.digest] };
     const manifest = await addJson('manifest.v1+json', {
       schemaVersion: 2,
@@ -71,7 +73,12 @@ export async function digestOf(file: string): Promise<string> {
 }
 
 /** What the last stage of a Dockerfile sets. Pure. */
-export function configOf(dockerfile: string): object {
+export function configOf(dockerfile: string): {
+  User: string;
+  Env: string[];
+  WorkingDir: string;
+  Entrypoint: string[];
+} {
   const lines = dockerfile.slice(dockerfile.lastIndexOf('\nFROM ')).split('\n');
   const all = (instruction: string): string[] =>
     lines

@@ -1,58 +1,45 @@
-import { execFileSync } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { version } from '../../libs/service/version.ts';
-import { ensurePrograms } from '../../services/cli/toolchain/ensure.ts';
-import { architecture, configOf, digestOf, writeOciArchive } from '../image/oci.ts';
-import { writeBundle } from './olm.ts';
-import { sbomOf } from './sbom.ts';
+import { parseArgs } from 'node:util';
+import { repositoryProblem, unpublished, writeChecksums } from './assets.ts';
 
-/** `npm run release -- DIR [IMAGE]`: writes all that a release consists of into a new folder. CONTRIBUTING.md lists it. */
-const [dir, repository = 'docker.io/library/quorate'] = process.argv.slice(2);
-if (dir === undefined || existsSync(dir)) {
-  console.error(
-    'usage: npm run release -- DIR [IMAGE]. DIR must not exist yet. IMAGE is where the OLM bundle finds the image, without the tag',
-  );
+const usage = `usage: npm run release -- [options] DIR [IMAGE]
+
+Writes the files of a release into DIR, which must not exist yet. docs/development/release.md lists them.
+  IMAGE            where the image will be published, without the tag. The chart, the manifests and the OLM bundle then pull it from there
+  --source URL     the repository's URL, for the image's label
+  --only image     only the image of this machine's architecture, and its SBOM. This needs no "npm ci"
+  --only packages  all the other files`;
+
+function refuse(problem: string): never {
+  console.error(`${problem}\n\n${usage}`);
   process.exit(2);
 }
-const out = resolve(dir);
-const named = (ending: string): string => join(out, `quorate-${version}${ending}`);
-const run = (program: string, ...args: string[]) =>
-  execFileSync(program, args, { stdio: ['ignore', 'ignore', 'inherit'] });
 
+function readOptions() {
+  try {
+    return parseArgs({
+      allowPositionals: true,
+      options: { source: { type: 'string' }, only: { type: 'string' } },
+    });
+  } catch (error) {
+    return refuse((error as Error).message);
+  }
+}
+
+const { values, positionals } = readOptions();
+const [dir = refuse('DIR is missing'), repository = unpublished] = positionals;
+if (existsSync(dir)) refuse(`${dir} exists already`);
+if (![undefined, 'image', 'packages'].includes(values.only)) refuse('--only takes image or packages');
+const problem = repositoryProblem(repository);
+if (problem) refuse(problem);
+
+const folder = resolve(dir);
 process.chdir(join(import.meta.dirname, '../..'));
-run(process.execPath, 'deploy/generate.ts', '--check');
-mkdirSync(join(out, 'chart'), { recursive: true });
-run('npm', 'pack', '--loglevel=error', '--pack-destination', out);
-
-// Helm would give the chart the name of the npm package.
-const { helm = '' } = await ensurePrograms(['helm'], console.error);
-run(helm, 'package', 'deploy/helm/quorate', '--destination', join(out, 'chart'));
-cpSync(join(out, 'chart', `quorate-${version}.tgz`), named('-chart.tgz'));
-cpSync('deploy/manifests/quorate.yaml', named('.yaml'));
-
-const bundle = join(out, 'bundle');
-writeBundle(bundle, helm, repository);
-run('tar', '--create', '--gzip', '--file', named('-olm.tgz'), '--directory', out, 'bundle');
-
-const root = join(out, 'root');
-run(process.execPath, 'deploy/image/rootfs.ts', root);
-const image = {
-  reference: `docker.io/library/quorate:${version}`,
-  root,
-  config: configOf(readFileSync('deploy/Dockerfile', 'utf8')),
-  labels: { 'org.opencontainers.image.version': version, 'org.opencontainers.image.licenses': 'Apache-2.0' },
-};
-await writeOciArchive(named(`-${architecture}.oci.tar`), image, 'gzip');
-writeFileSync(named(`-${architecture}.cdx.json`), `${JSON.stringify(sbomOf(root, version), undefined, 2)}\n`);
-for (const folder of [root, bundle, join(out, 'chart')]) rmSync(folder, { recursive: true });
-
-const sums = readdirSync(out).map(
-  async (name) => `${(await digestOf(join(out, name))).replace('sha256:', '')}  ${name}\n`,
-);
-writeFileSync(join(out, 'SHA256SUMS'), (await Promise.all(sums)).join(''));
-console.log(
-  readdirSync(out)
-    .map((name) => join(dir, name))
-    .join('\n'),
-);
+mkdirSync(folder, { recursive: true });
+// Imported late, because only the packages need the repository's dependencies.
+if (values.only !== 'image') await (await import('./packages.ts')).writePackages(folder, repository);
+if (values.only !== 'packages')
+  await (await import('./image.ts')).writeImage(folder, repository, values.source);
+if (values.only === undefined) await writeChecksums(folder);
+for (const name of readdirSync(folder)) console.log(join(dir, name));

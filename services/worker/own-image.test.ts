@@ -20,11 +20,16 @@ test('a worker whose image was renamed uses that name and its pull secrets, unle
     imagePullSecrets: [{ name: 'one' }, { name: 'two' }],
   });
   const found = async (image: string) => {
-    const environment: NodeJS.ProcessEnv = { QUORATE_NAMESPACE: 'quorate', QUORATE_IMAGE: image };
+    const environment: NodeJS.ProcessEnv = {
+      QUORATE_NAMESPACE: 'quorate',
+      QUORATE_IMAGE: image,
+      QUORATE_PUBLISHED_IMAGE: 'published.example/quorate:1',
+    };
     await findOwnImage({ get: async () => own }, t.signal, environment);
     return [environment['QUORATE_IMAGE'], environment['QUORATE_IMAGE_PULL_SECRETS']];
   };
   assert.deepEqual(await found(unpublished), ['registry.example/q:1', 'one,two']);
+  assert.deepEqual(await found('published.example/quorate:1'), ['registry.example/q:1', 'one,two']);
   assert.deepEqual(await found('other:2'), ['other:2', undefined]);
 });
 

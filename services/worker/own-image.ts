@@ -11,8 +11,9 @@ interface OwnPod {
 }
 
 /**
- * No registry has the image under the name in the manifests. `sed`, Kustomize and `kubectl set image` rename it in the container, but
- * not in QUORATE_IMAGE. So that name stands for whatever this pod runs, with this pod's pull secrets.
+ * `sed`, Kustomize and `kubectl set image` rename the image in a manifest's container, but not in its QUORATE_IMAGE. So the name that the
+ * manifests come with stands for whatever this pod runs, with this pod's pull secrets. In a checkout that name is `quorate:VERSION`.
+ * A published image has the name of its release's manifests in QUORATE_PUBLISHED_IMAGE.
  */
 export async function findOwnImage(
   kube: Pick<Kube, 'get'>,
@@ -20,7 +21,8 @@ export async function findOwnImage(
   environment: NodeJS.ProcessEnv = process.env,
 ): Promise<void> {
   const { QUORATE_NAMESPACE: namespace, QUORATE_IMAGE: image } = environment;
-  if (!namespace || image !== `quorate:${version}`) return;
+  const shipped = [`quorate:${version}`, environment['QUORATE_PUBLISHED_IMAGE']];
+  if (!namespace || !image || !shipped.includes(image)) return;
   for (; !signal.aborted; await wait(1000, signal)) {
     try {
       const pod = await kube.get(resourceTypes.pod, namespace, hostname(), signal);

@@ -155,7 +155,7 @@ export interface Engine extends Traits {
   type: ResourceType;
   /** Of the spec, from the CRD. */
   schema: Schema;
-  /** The secure example, with a version, volumes and heaps that the test machine has. */
+  /** The secure example, with a version, volumes and heaps that the test machine has. `VERSIONS=default` keeps the default version. */
   spec: Fields;
   /** Those changes alone. */
   fitted: Fields;
@@ -184,7 +184,9 @@ function readEngine(name: string): Engine {
   const [group, version] = apiVersion.split('/');
   const crds = globSync(`deploy/crds/*.${group}.yaml`).map((path) => readFileSync(path, 'utf8'));
   const crd = parse(crds.find((text) => text.includes(`\n    kind: ${kind}\n`)) ?? '').spec;
-  const fitted = picked(inGate(lifecycle).spec, 'version', 'image', 'pod', 'storage', 'volumeClaimTemplate');
+  // An App has no default image.
+  const ofVersion = process.env['VERSIONS'] === 'default' && name !== 'app' ? [] : ['version', 'image'];
+  const fitted = picked(inGate(lifecycle).spec, ...ofVersion, 'pod', 'storage', 'volumeClaimTemplate');
   return {
     ...own,
     name,

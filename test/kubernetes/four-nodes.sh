@@ -6,6 +6,7 @@
 #   four-nodes.sh --snapshots               what `npm run bench -- snapshots` runs
 #   four-nodes.sh --apps NAME…              what `npm run test:apps` runs
 #   four-nodes.sh --install                 the manual's two ways to install, each with a backup and a restore
+#   four-nodes.sh --publish                 a release is pushed to the nodes' registry, and installed from there
 #   four-nodes.sh --olm                     OLM installs the bundle, which then backs up and restores a cluster
 #   four-nodes.sh --logins                  the logins of the bundled NATS and Redis, when new and after an upgrade
 #   four-nodes.sh --monitoring              Prometheus scrapes every engine, and alerts fire

@@ -14,19 +14,14 @@ const quorate = (line: string) =>
 const sql = (pod: string, text: string) =>
   kubectl.run('exec', pod, '-c', 'postgres', '--', 'psql', 'app', '-Atc', text);
 
-/** Runs one block of a section. */
-export function follow(heading: string, block = 0, folder = '.') {
+/** One shell block of a section. */
+export function commandsOf(heading: string, block = 0): string {
   const section = page.split(/^## /m).find((each) => each.startsWith(`${heading}\n`)) ?? '';
-  const commands = shellBlocksIn(section)[block];
-  return execute(
-    'bash',
-    '-eo',
-    'pipefail',
-    '-c',
-    `cd "$0"\n${commands ?? assert.fail(`"${heading}" has no such block`)}`,
-    folder,
-  );
+  return shellBlocksIn(section)[block] ?? assert.fail(`"${heading}" has no such block`);
 }
+
+export const follow = (heading: string, block = 0, folder = '.') =>
+  execute('bash', '-eo', 'pipefail', '-c', `cd "$0"\n${commandsOf(heading, block)}`, folder);
 
 export async function backsUpAndRestores(name: string) {
   await kubectl.feed('create', {

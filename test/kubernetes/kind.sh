@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs the smoke test on kind, with the databases' official images, and deletes the cluster again:
+# Runs the smoke test on kind, with the official images of the default versions, the node agent and PgBouncer, and deletes the cluster again:
 #   [LIFE=postgres,redis] [KIND_LOGS=FOLDER] kind.sh
 # It needs Linux, rootful Docker, kind, `npm ci`, and root or sudo for the routes. KIND_LOGS gets the nodes' logs after a failure.
 set -euo pipefail
@@ -54,4 +54,5 @@ read -r _ address _ <<<"$nodes"
 route $service_cidr "$address"
 
 # kind enforces NetworkPolicies, and the chart's would keep the tests from the bundled NATS.
-node test/e2e/main.ts --chart-defaults --set networkPolicies.enabled=false smoke
+VERSIONS=default node test/e2e/main.ts --chart-defaults --set networkPolicies.enabled=false \
+  --set nodeAgent.enabled=true --set nodeAgent.namespace=kube-system smoke

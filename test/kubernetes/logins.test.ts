@@ -149,7 +149,7 @@ async function assertHistoryOf(name: string): Promise<void> {
 await kubectl.run(
   'run',
   'stranger',
-  '--image=docker.io/library/redis:7.2.16-alpine',
+  '--image=docker.io/library/redis:7.2.17-alpine',
   '--command',
   'sleep',
   '3600',

@@ -34,7 +34,7 @@ P
 audit_flags="--audit-log-path=$work/audit.log --audit-log-maxsize=100000 --audit-policy-file=$work/audit.yaml"
 
 # The audit needs `size: replicated`, where each service has its own account.
-case ${1:-} in --gate | --explore | --failover | --snapshots | --apps | --install | --olm | --logins | --chart-defaults | --monitoring | --production | --from-release | --two-clusters) audit_flags='' ;; esac
+case ${1:-} in --gate | --explore | --failover | --snapshots | --apps | --install | --publish | --olm | --logins | --chart-defaults | --monitoring | --production | --from-release | --two-clusters) audit_flags='' ;; esac
 
 run_tests() {
   local images=() options=("$@") explore=() status=0
@@ -42,7 +42,7 @@ run_tests() {
   case ${1:-} in
   --gate) images=(--only gate) options=() explore=(--running --parallel 3 --scenario smoke test/explore/histories/gate/*.yaml) ;;
   --explore) images=(--only explore) options=() explore=(--running "${@:2}") ;;
-  --failover | --snapshots | --apps | --install | --olm) images=(--only gate) options=() ;;
+  --failover | --snapshots | --apps | --install | --publish | --olm) images=(--only gate) options=() ;;
   --logins) images=(--only 90858537) options=() ;;
   --monitoring) images=(--only monitoring) options=(--chart-defaults monitoring) ;;
   --production) images=(--only production) options=(--chart-defaults production) ;;
@@ -60,6 +60,7 @@ run_tests() {
   [ "${1:-}" != --snapshots ] || node test/bench/backup/snapshots.ts || status=$?
   [ "${1:-}" != --apps ] || node test/apps/main.ts "${@:2}" || status=$?
   [ "${1:-}" != --install ] || node --test test/kubernetes/install.test.ts || status=$?
+  [ "${1:-}" != --publish ] || node --test test/kubernetes/publish.test.ts || status=$?
   [ "${1:-}" != --olm ] || node --test test/kubernetes/olm.test.ts || status=$?
   [ "${1:-}" != --logins ] || node --test test/kubernetes/logins.test.ts || status=$?
   if [ ${#explore[@]} -gt 0 ]; then

@@ -18,6 +18,7 @@ test('npm run release writes the package, the chart, the manifests, the image an
     image,
     sbom,
     `${name}-chart.tgz`,
+    `${name}-manifests.tgz`,
     `${name}-olm.tgz`,
     `${name}.tgz`,
     `${name}.yaml`,
