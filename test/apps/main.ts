@@ -76,7 +76,7 @@ async function play(
   const work = await app.start(place);
   const [before, after] = ['before', 'after'].map((word) => `${word}${Date.now()}`) as [string, string];
   assert.ok((await work(before)).includes(before), 'it does not have the record that it has stored');
-  await switchOver(kubectl, objects);
+  await switchOver(kubectl, objects, () => work(`meanwhile${Date.now()}`));
   const records = await workAgain(work, after);
   assert.ok(records.includes(before) && records.includes(after), `after the switchover it has: ${records}`);
   if (app.losesNode) {

@@ -83,14 +83,36 @@ export async function untilReady(kubectl: Kubectl, objects: KubeObject[]): Promi
   }
 }
 
+/** A switchover is refused while a new logical slot is not synced, and the replicas can sync it only after a later write. */
+async function untilSlotsAreSynced(
+  kubectl: Kubectl,
+  cluster: KubeObject,
+  write: () => Promise<unknown>,
+): Promise<void> {
+  const path = 'jsonpath={.status.conditions[?(@.type=="SlotsSurviveFailover")].status}';
+  async function isSynced(): Promise<boolean> {
+    if ((await kubectl.run('get', ...idOf(cluster), '-o', path)) === 'True') return true;
+    await write();
+    await sleep(2000);
+    return false;
+  }
+  await until('the replicas have the logical slots', isSynced, 240_000);
+}
+
 /** An engine without a primary loses the pod of its first member instead. */
-export async function switchOver(kubectl: Kubectl, objects: KubeObject[]): Promise<void> {
+export async function switchOver(
+  kubectl: Kubectl,
+  objects: KubeObject[],
+  write: () => Promise<unknown>,
+): Promise<void> {
   for (const object of objects) {
     const { namespace = '', name } = object.metadata;
     const engine = engineFor(object);
     if (!engine) continue;
     const members = ['--namespace', namespace, '--selector', `quorate.io/cluster=${name},quorate.io/member`];
     const [first, ...others] = await kubectl.list('pods', ...members);
+    if (Object(object['spec']).config?.wal_level === 'logical')
+      await untilSlotsAreSynced(kubectl, object, write);
     if (engine.switchesOver) {
       // The first member bootstraps the cluster, but need not win an election.
       const cli = [`KUBECONFIG=${kubectl.kubeconfigPath}`, process.execPath, 'services/cli/main.ts'];

@@ -43,6 +43,20 @@ function isKeptForUpgrade(world: World, { pod }: Server): boolean {
   return hasUpgradeTarget && !mustGo;
 }
 
+/**
+ * Why a requested switchover would lose a logical slot that was created to survive one. A replica can sync a new slot only once its
+ * consumer has moved on. A drain or a rolling update does not wait for that, because an idle consumer would hold it up for good.
+ */
+function whyLosingSlots({ primary, replicas, notes }: World): string | undefined {
+  const target = replicas.find(({ name }) => name === notes?.switchover?.to);
+  if (!target?.report || primary?.pod?.deleting) return undefined;
+  const synced = target.report.slotSync?.synced ?? [];
+  const lost = (primary?.report?.slotSync?.own ?? []).filter((slot) => !synced.includes(slot));
+  return lost.length === 0
+    ? undefined
+    : `${target.name} has not synced the logical replication slots ${lost.join(', ')} yet, so their consumers would have to start over. Let those read a new write, and wait for the condition SlotsSurviveFailover; or drop the slots`;
+}
+
 const leadership: Leadership<World, Server> = {
   leads: ({ primary }, server) => server === primary,
   candidates: (world) => (isRunningPrimary(world.primary) ? streamingReplicas(world) : []),
@@ -54,12 +68,16 @@ const leadership: Leadership<World, Server> = {
     return { intent: leader ? recordPrimary(world, { ...leader, heir: to.name }, why) : [] };
   },
   // A switchover that can wait, as for a cordoned node, does so during a major upgrade, and while no replica could take over safely.
-  isPostponed: (world, primary) => isKeptForUpgrade(world, primary) || !survives(world, [primary.name]),
+  isPostponed: (world, primary) =>
+    isKeptForUpgrade(world, primary) ||
+    !survives(world, [primary.name]) ||
+    whyLosingSlots(world) !== undefined,
   preStopSeconds,
-  whyNoSwitchover: ({ notes }) =>
-    notes?.successor
+  whyNoSwitchover: (world) =>
+    world.notes?.successor
       ? 'a major upgrade is in progress'
-      : 'the target does not stream from the primary, or no replica is synchronous',
+      : (whyLosingSlots(world) ??
+        'the target does not stream from the primary, or no replica is synchronous'),
 };
 
 export const departure: DepartureAdapter<World, Server> = {

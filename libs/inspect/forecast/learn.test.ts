@@ -70,6 +70,8 @@ test('a setting restarts the members only if the server says so', async () => {
     [count(restarting, 'restart'), count(restarting, 'lead'), restarting.unknown],
     [2, 1, undefined],
   );
+  // The former primary restarts when it is rewound.
+  assert.equal(restarting.forecast.course?.restarted.length, 3);
   const online = await planOf(postgres, { config }, { engine: answering(postgres, { needsRestart: false }) });
   assert.deepEqual([count(online, 'restart'), count(online, 'takeConfig')], [0, 3]);
 });

@@ -7,6 +7,7 @@ import {
 } from '../../../sdk/internal/engine.ts';
 import type { SyncStandbys } from '../facts.ts';
 import { onlyTlsLine } from '../pod/files.ts';
+import type { SlotSync } from '../slots.ts';
 import type { Settings } from './settings.ts';
 
 /** The state of one simulated PostgreSQL server. */
@@ -28,8 +29,8 @@ export interface Data {
   confirming: SyncStandbys;
   access: AccessFact;
   setups?: Record<string, string> | undefined;
-  /** Logical slots that it has synced. Only tests set them. */
-  slots?: string[];
+  /** From the real server or from a test. The simulator syncs no further logical slot. */
+  slotSync?: SlotSync | undefined;
   /** A user's subscription. */
   subscription?: 'enabled' | 'paused' | undefined;
   locale?: string | undefined;

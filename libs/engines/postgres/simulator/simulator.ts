@@ -24,7 +24,7 @@ import {
 import { localeIn } from '../locale.ts';
 import { loweredLine, standbyLine } from '../pod/files.ts';
 import { upgradeLine } from '../pod/major-upgrade.ts';
-import { noSlotSync } from '../slots.ts';
+import { noSlotSync, type SlotSync } from '../slots.ts';
 import { acceptedConnectionsOf, type Data, dataOf, isOnlyTls, type Server } from './server.ts';
 import { reload, type Settings, startedWith } from './settings.ts';
 
@@ -173,7 +173,7 @@ export function postgresSimulator({
     return {
       ...(isPrimary && isGiving && { obstacles: [...obstacles], physicalObstacles }),
       ...(data.isGetting && { uncopied: 0 }),
-      ...(data.slots && !isPrimary && { slotSync: { ...noSlotSync, synced: data.slots } }),
+      ...(data.slotSync && { slotSync: structuredClone(data.slotSync) }),
       ...(isPrimary && data.subscription === 'paused' && { hasPausedSubscriptions: true }),
       ...(data.locale && { locale: data.locale }),
       ...(data.isDesignated && { standby: { timeline: data.timeline } }),
@@ -211,12 +211,15 @@ export function postgresSimulator({
         throw postgresError('POSTGRES_REFUSED', `${ip}: ${tls ? 'TLS is not enabled' : 'no encryption'}`);
       return server;
     }
+    async function changeSlots(change: Partial<SlotSync>): Promise<void> {
+      const { data } = await at();
+      data.slotSync = { ...noSlotSync, ...data.slotSync, ...change };
+    }
     return {
       look: async () => factOf(await at()),
-      // The simulator does not sync logical slots.
-      keepMemberSlots: async () => undefined,
-      streamFrom: async () => undefined,
-      dropSlots: async () => undefined,
+      keepMemberSlots: (names) => changeSlots({ physical: names, awaited: names }),
+      streamFrom: (streamsFrom) => changeSlots({ streamsFrom }),
+      dropSlots: () => changeSlots({ own: [], physical: [] }),
       keepWal: async () => undefined,
       async turnAway() {
         const server = await at();
@@ -248,6 +251,7 @@ export function postgresSimulator({
         data.confirming = confirming;
         if (data.follows !== null || positionOf(data).bytes !== position.bytes) return false;
         Object.assign(data, { isReplica: false, timeline });
+        data.slotSync &&= { ...noSlotSync, own: data.slotSync.synced };
         data.left[position.timeline] = data.writes.length;
         return true;
       },
@@ -440,6 +444,7 @@ export function postgresSimulator({
         confirming,
         access: structuredClone(access),
         setups: answer.value.setups,
+        slotSync: structuredClone(answer.value.slotSync),
         locale: answer.value.locale,
         isRecloning: false,
         isGetting: uncopied !== undefined,

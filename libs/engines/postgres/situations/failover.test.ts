@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { type KubeObject, labels } from '../../../kube/object.ts';
 import { dataOf } from '../simulator/server.ts';
+import { noSlotSync } from '../slots.ts';
 import { scenarioOf } from '../testing/scenario.ts';
 
 const isPrimary = ({ metadata }: KubeObject) => metadata.labels?.[labels.role] === 'primary';
@@ -38,7 +39,7 @@ for (const [title, behind, isCutOff, expected] of [
     Object.assign(dataOf(other.disk) ?? {}, { writes: [...writes] });
     Object.assign(dataOf(holder.disk) ?? {}, {
       writes: writes.slice(0, writes.length - behind),
-      slots: ['cdc'],
+      slotSync: { ...noSlotSync, synced: ['cdc'] },
     });
     holder.isCutOff = isCutOff;
     for (let count = 0; count < 3; count++) await pass();
@@ -50,9 +51,28 @@ for (const [title, behind, isCutOff, expected] of [
 test('a scale-in keeps the replica with the failover slots', async () => {
   const { node, pass, edit } = await scenarioOf({ members: 3 });
   const holder = node.running().find(({ name }) => name === 'example-3') ?? assert.fail();
-  Object.assign(dataOf(holder.disk) ?? {}, { slots: ['cdc'] });
+  Object.assign(dataOf(holder.disk) ?? {}, { slotSync: { ...noSlotSync, synced: ['cdc'] } });
   edit({ members: 2 });
   assert.match((await pass()).message, /^example-2: removing it/);
+});
+
+test('a requested switchover is refused until its target has synced the failover slots', async () => {
+  const { node, pass, edit, pods, untilHealthy } = await scenarioOf({ members: 3 });
+  const have = (name: string, slots: object) => {
+    const data = dataOf(node.running().find((each) => each.name === name)?.disk ?? {}) ?? assert.fail();
+    data.slotSync = { ...noSlotSync, ...data.slotSync, ...slots };
+  };
+  const request = () => edit({ members: 3 }, { 'quorate.io/switchover-to': 'example-3' });
+  have('example-1', { own: ['cdc'] });
+  have('example-2', { synced: ['cdc'] });
+  await pass();
+  request();
+  assert.match((await pass()).message, /refused: example-3 has not synced the logical replication slots cdc/);
+  have('example-3', { synced: ['cdc'] });
+  request();
+  assert.equal((await pass()).reason, 'SwitchoverRequested');
+  await untilHealthy();
+  assert.equal(pods().find(isPrimary)?.metadata.name, 'example-3');
 });
 
 test('a switchover that is cut short after any step ends with the requested primary, and loses no write', async () => {

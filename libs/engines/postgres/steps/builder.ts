@@ -27,6 +27,7 @@ export const postgresStep = declareSteps<PostgresActions, SharedStepName>()({
   beginAnew: {
     effect: 'none',
     disrupts: 'asPlanned',
+    consequence: 'restartsServer',
     does: 'Rewinds or re-clones a member from the primary.',
   },
   confirm: { effect: 'none', disrupts: 'never', does: 'Sets the synchronous standbys.' },
@@ -107,7 +108,7 @@ export const postgresStep = declareSteps<PostgresActions, SharedStepName>()({
   keepWal: {
     effect: 'none',
     disrupts: 'never',
-    does: 'Raises `wal_keep_size` while a replica is away, and takes that back.',
+    does: 'Raises `wal_keep_size` while a replica is away, and lowers it again afterwards.',
   },
   lowerLimits: {
     effect: 'none',
