@@ -27,10 +27,13 @@ export const copySpec = (
   ...(source?.paused && { paused: undefined }),
   source: undefined,
   ...(drill && drillSpec(source ?? {}, driver)),
-  // No data is retained.
-  ...((drill || cluster.temporary) && { storage: { ...source?.storage, keepAfterDelete: 0 } }),
   ...cluster.spec,
+  ...((drill || cluster.temporary) && { storage: unretained(source?.storage, cluster.spec?.['storage']) }),
 });
+
+/** A temporary cluster's PVCs are deleted with it, unless its own `storage` asks to keep them. That replaces the source's. */
+const unretained = (ofSource: object | undefined, own: unknown): object =>
+  own === undefined ? { ...ofSource, keepAfterDelete: 0 } : { keepAfterDelete: 0, ...Object(own) };
 
 /** For `cluster.spec` of the Restore that recovers a scratch cluster. Only Quorate's pods can connect to it. `null` removes a field. */
 export function scratchSpec(source: SourceSpec, driver: Smallest): object {
