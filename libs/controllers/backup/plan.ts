@@ -219,7 +219,8 @@ function ownerOf({ resource: { group, version, kind } }: Asking, name: string, u
 function running(notes: StoredBackup, pod: BackupPodFact, facts: BackupFacts, { engine }: Asking): Plan {
   const [{ name, trouble }, { progress }] = [pod, facts];
   const size = progress && sizeText(progress.doneBytes);
-  const message = trouble ?? withGaveWay(progressText(pod, facts, engine), pod, facts);
+  const message =
+    trouble ?? withGaveWay(progressText(pod, facts, engine, isSnapshotFolder(notes.folder)), pod, facts);
   const plan = waiting(trouble ? 'PodWaiting' : 'Copying', message, askAgainMs, 'Running');
   return {
     ...plan,

@@ -5,18 +5,23 @@ import { sizeText } from '../../members/backup/size.ts';
 
 /** How far an attempt is, or why it hangs. Pure. */
 
-function whySilent({ name, phase, isUnready }: BackupPodFact, engine: string): string {
+function whySilent({ name, phase, isUnready }: BackupPodFact, engine: string, isSnapshot: boolean): string {
   if (phase !== 'Running') return `pod ${name} is starting`;
   if (isUnready)
     return `pod ${name} does not answer its readiness probe: it is starting or frozen, or its node is lost. If that lasts, the attempt is retried`;
   return (
-    `pod ${name} is running, but Quorate's worker gets no answer on its port ${progressPort}, so its progress is unknown and no VolumeSnapshot is cut. ` +
+    `pod ${name} is running, but Quorate's worker gets no answer on its port ${progressPort}, so its progress is unknown${isSnapshot ? ' and no VolumeSnapshot is cut' : ''}. ` +
     `If that lasts, let a NetworkPolicy admit Quorate's namespace to that port of the pods with the label ${labels.engine}=${engine}`
   );
 }
 
-export function progressText(pod: BackupPodFact, { progress }: BackupFacts, engine: string): string {
-  if (!progress) return whySilent(pod, engine);
+export function progressText(
+  pod: BackupPodFact,
+  { progress }: BackupFacts,
+  engine: string,
+  isSnapshot: boolean,
+): string {
+  if (!progress) return whySilent(pod, engine, isSnapshot);
   const { doneBytes, expectedBytes, waitsFor } = progress;
   const of = expectedBytes === undefined ? '' : ` of about ${sizeText(expectedBytes)}`;
   return `${sizeText(doneBytes)}${of} copied${waitsFor ? `; no progress: waiting for ${waitsFor}` : ''}`;

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { isError, QuorateError } from '../../errors/catalogue.ts';
 import type { WatchableKube } from '../../kube/client.ts';
 import { labels, resourceTypes } from '../../kube/object.ts';
@@ -8,6 +9,9 @@ import type { Log } from '../../service/log.ts';
 import type { ClusterState } from './state.ts';
 
 const managedPods = { [labels.managedBy]: labels.managedByValue };
+
+/** The resources are shown without their pods if those cannot be listed within this time. */
+const podsTimeoutMs = 5000;
 
 /** Keeps `state` current by watches, and calls `changed` after each update, until the signal is aborted. */
 export async function followClusters(
@@ -22,9 +26,13 @@ export async function followClusters(
   changed: () => void,
 ): Promise<void> {
   const { engines, ...watched } = options;
+  // Before the pods are listed, every member of a running cluster would be shown as having no pod.
+  const podsListed = Promise.withResolvers<void>();
+  const mayShow = Promise.race([podsListed.promise, sleep(podsTimeoutMs, undefined, { ref: false })]);
   const resources = engines.map(async (engine) => {
     const type = typeOf(engine);
     for await (const change of watchObjects({ ...watched, type })) {
+      await mayShow;
       state.resource(engine, change);
       changed();
     }
@@ -36,10 +44,11 @@ export async function followClusters(
       labels: managedPods,
     })) {
       state.pod(change);
+      if (change.type === 'listed') podsListed.resolve();
       changed();
     }
   };
-  await Promise.all([...resources, pods()]);
+  await Promise.all([...resources, pods().finally(podsListed.resolve)]);
 }
 
 /** Reads the state once. A kind without a CRD has no clusters. Throws as `Kube.list` does. */

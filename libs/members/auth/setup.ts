@@ -56,6 +56,8 @@ interface Unfinished {
   error?: string | undefined;
   /** The cluster's spec asks for the database. A Database resource reports a failure in its own status. */
   isListed?: boolean;
+  /** The error is that a Secret or a ConfigMap with init SQL cannot be used. */
+  lacksSource?: boolean;
 }
 
 /** The existing databases whose setup is due or has failed. */
@@ -92,7 +94,7 @@ function unfinishedAt({ template, facts }: World, site: SetupSite | undefined): 
       ? `it runs as ${each.owner}, whose password Quorate does not know`
       : (unusable ?? failure);
     const setup = { database, extensions, initSql: sql, ...more, ...(logsIn && { owner }), version, attempt };
-    return [{ database, setup, error, isListed: !each.origin }];
+    return [{ database, setup, error, isListed: !each.origin, lacksSource: error === unusable }];
   });
 }
 
@@ -123,12 +125,14 @@ export function databaseSetup<Where extends World>(
     causes: (world) =>
       unfinished(world)
         .filter(({ error, isListed }) => error !== undefined && isListed)
-        .map(({ database, error }) => ({
+        .map(({ database, error, lacksSource }) => ({
           reason: 'DatabaseSetupFailed',
           object: `database ${database}`,
           sinceMs: 0,
           problem: `its setup has failed: ${error}`,
-          action: `correct the spec or the image; or, to try again as it is, run: ${retry(database)}`,
+          action: lacksSource
+            ? 'create that key, or correct initSqlFrom; the setup then runs by itself'
+            : `correct the spec or the image; or, to try again as it is, run: ${retry(database)}`,
         })),
     withSetups: (access) => (world) => {
       const errors = unfinished(world).map(({ database, error }) => [database, error ?? null]);

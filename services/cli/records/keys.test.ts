@@ -15,7 +15,7 @@ test('a bare name is the one cluster of that name that is recorded, whichever en
   const dir = await mkdtemp(join(tmpdir(), 'quorate-keys-'));
   t.after(() => rm(dir, { recursive: true }));
   const from = join(dir, 'recording');
-  const keys = ['etcd/default/shop', 'toy/default/shop', 'toy/default/load'];
+  const keys = ['etcd/default/shop', 'toy/default/shop', 'toy/default/load', 'toy/far/db'];
   await writeRecording(
     from,
     { kube: 'local', keys, since: null, until: new Date().toISOString(), keptSince: null },
@@ -32,4 +32,6 @@ test('a bare name is the one cluster of that name that is recorded, whichever en
   assert.equal(await meant('etcd//load'), undefined);
   await assert.rejects(meant('shop'), /there are etcd\/default\/shop, toy\/default\/shop/);
   await assert.rejects(meant('none'), /namespace default has none named none/);
+  await assert.rejects(meant('db'), /has none named db. The recording has toy\/far\/db/);
+  assert.equal((await recordedKey('db', { from, dir }))?.namespace, 'far');
 });

@@ -49,7 +49,15 @@ export async function recordedKey(
   if (from !== undefined) {
     const { header } = await readRecording(from);
     const recorded = keysIn(header.keys).map(({ name }) => name);
-    const suggest = async (): Promise<string> => didYouMean(text, recorded);
+    const elsewhere = keysIn(header.keys).filter(({ name }) => name === keys[0]?.name);
+    // A recording comes from another Kubernetes, so the kubeconfig's namespace says nothing about it.
+    const isHere = keys.some((key) => header.keys.includes(formatKey(key)));
+    if (namespace === undefined && !isHere && elsewhere.length === 1 && !text.includes('/'))
+      return elsewhere[0];
+    const suggest = async (): Promise<string> =>
+      elsewhere.length > 0
+        ? `. The recording has ${elsewhere.map(formatKey).join(', ')}`
+        : didYouMean(text, recorded);
     return onlyKey(keys, (key) => header.keys.includes(formatKey(key)), suggest);
   }
   const { signal } = new AbortController();

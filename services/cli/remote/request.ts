@@ -89,9 +89,8 @@ export async function follow(
       conditions.find((each) => each.type === wanted && each.status === 'True');
     const blocked = holding('Blocked');
     const told = holding('Failed') ?? blocked ?? conditions.find((each) => each.type === 'Complete');
-    const line = told
-      ? `${told === blocked ? 'Blocked' : state}: ${told.message}${size ? ` (${size})` : ''}`
-      : last;
+    const withSize = size && !told?.message?.includes(size) ? ` (${size})` : '';
+    const line = told ? `${told === blocked ? 'Blocked' : state}: ${told.message}${withSize}` : last;
     if (line !== last) say(line);
     last = line;
     if (state === 'Complete') return 0;

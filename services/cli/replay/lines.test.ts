@@ -43,7 +43,7 @@ test('a report shows the differences, the versions and the counts', () => {
     '    steps',
     '      recorded  addMember a-3',
     '      replayed  none',
-    '2026-01-01T00:00:06.000Z  sixth-pa  ScaleOut              different: recorded by etcd 2, replayed by etcd 3',
+    '2026-01-01T00:00:06.000Z  sixth-pa  ScaleOut              different: recorded by version 2 of the etcd planner, replayed by version 3',
     ...['    steps', '      recorded  addMember a-3', '      replayed  none'],
     '5 reconciles replayed: 2 equal, 2 different, 1 with nothing to compare',
   ]);

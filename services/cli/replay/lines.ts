@@ -14,7 +14,7 @@ export function resultLines({ decision, replayed, presentVersion }: Result, pain
   const by =
     version === presentVersion
       ? ''
-      : `: recorded by ${name} ${version}, replayed by ${name} ${presentVersion}`;
+      : `: recorded by version ${version} of the ${name} planner, replayed by version ${presentVersion}`;
   const outcomes = {
     equal: paint('green', 'equal'),
     different: paint('red', 'different') + by,
@@ -30,15 +30,23 @@ export function resultLines({ decision, replayed, presentVersion }: Result, pain
 }
 
 function differenceLines({ part, recorded, replayed }: Difference, paint: Paint): string[] {
+  // A long text, such as a script, is shown from shortly before its first difference.
+  let same = 0;
+  while (same < recorded.length && recorded[same] === replayed[same]) same++;
+  const from = same < longestText / 2 ? 0 : same - 40;
   return [
     `    ${part}`,
-    paint('red', `      recorded  ${folded(recorded)}`),
-    paint('green', `      replayed  ${folded(replayed)}`),
+    paint('red', `      recorded  ${folded(recorded, from)}`),
+    paint('green', `      replayed  ${folded(replayed, from)}`),
   ];
 }
 
 const longestText = 300;
-const folded = (text: string) => (text.length > longestText ? `${text.slice(0, longestText)}…` : text);
+
+function folded(text: string, from: number): string {
+  const part = text.slice(from, from + longestText).replaceAll('\n', '\\n');
+  return `${from > 0 ? '…' : ''}${part}${text.length > from + longestText ? '…' : ''}`;
+}
 
 /** One reconcile in full: triggers, plan, outcome and optionally facts. */
 export function detailLines(result: Result, paint: Paint, withFacts: boolean): string[] {

@@ -123,7 +123,7 @@ export function nextVersion({ dir, environment, kube, quorate, decisions }: Flee
       env: environment,
     });
     await assert.rejects(run, ({ code, stdout }: { code: number; stdout: string }) => {
-      const versions = `recorded by app ${planner.version}, replayed by app ${planner.version + 1}`;
+      const versions = `recorded by version ${planner.version} of the app planner, replayed by version ${planner.version + 1}`;
       assert.match(
         stdout,
         RegExp(

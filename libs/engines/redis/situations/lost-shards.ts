@@ -91,7 +91,7 @@ export function lostRule({ rules, cluster, ring }: World, lost: Shard[]): Blocke
     evidence: `${lost.length} of ${ring.shards.length} shards (${nodes}) have no pod or PVC left; they held the keys of ${slots} of ${slotCount} slots; clients get errors for ${ring.isWhole ? 'these' : 'all'} keys`,
     action: [
       'restore a backup, with a Restore that has spec.cluster.replace',
-      'or restore one PVC per shard, with its original name, labels and annotations',
+      'or restore one PVC per shard, with its original name, labels, annotations and ownerReferences',
       `or accept that these keys are lost: quorate recover ${rules.name}/${namespace}/${name}`,
       `or kubectl annotate ${rules.resource.singular} ${name} -n ${namespace} --overwrite ${acceptLossAnnotation}=${loss}`,
     ].join('; '),
