@@ -7,7 +7,6 @@ import { promisify } from 'node:util';
 import { example } from '../../libs/engines/etcd/example.ts';
 import { thingsToTry } from '../../services/cli/show/things-to-try.ts';
 import { olderVersion as version } from '../support/etcd-versions.ts';
-import { shellBlocksIn } from '../support/manual.ts';
 import { until } from '../support/wait.ts';
 import { adoptCluster } from './cluster.ts';
 import { conditionOf, openStage, statusOf } from './stage.ts';
@@ -233,7 +232,10 @@ const expected: Record<string, RegExp> = {
   'kubectl delete pod': /deleted/,
   'kubectl scale': /scaled/,
   'kubectl explain': /FIELDS:/,
-  'npx quorate new': /kind: Postgres/,
+  'until kubectl exec': /hello\nworld/,
+  'npx quorate new': /kind: EtcdCluster/,
+  'npx quorate incidents': /Pod example-etcd-cluster-2 was deleted, and not by Quorate/,
+  'npx quorate why': /creates pod example-etcd-cluster-6/,
   'npx quorate': /example-etcd-cluster|Usage/,
 };
 
@@ -244,7 +246,7 @@ async function assertWorks(line: string): Promise<void> {
   assert.match(await shell(line), pattern, line);
 }
 
-const isCommand = (line: string) => /^(kubectl|npx) /.test(line);
+const isCommand = (line: string) => /^(until )?(kubectl|npx) /.test(line);
 
 // Many commands, each a separate process: three minutes, measured in parallel with two other files.
 test('every command of the README and the quickstart works as written, and then all that npm start suggests', {
@@ -252,13 +254,13 @@ test('every command of the README and the quickstart works as written, and then 
 }, async () => {
   const pages = await Promise.all(['README.md', 'docs/quickstart.md'].map((path) => readFile(path, 'utf8')));
   const text = pages.join('');
-  const blocks = shellBlocksIn(text);
-  const inline = [...text.matchAll(/`((?:kubectl|npx quorate) [^`]+)`/g)].map(([, line = '']) => line);
-  const lines = [...blocks.join('').split('\n'), ...inline].map((line) => line.trim());
-  // real/installed.test.ts covers the commands for an installed Quorate.
-  const isOfExample = (line: string) => isCommand(line) && !/^kubectl \w+$|--namespace quorate /.test(line);
-  const commands = lines.filter(isOfExample);
-  assert.ok(commands.length >= 6, `found ${commands.length} command lines`);
+  // In the order of the pages: each line of a shell block, and each command in the text that has arguments.
+  const lines = [...text.matchAll(/^```sh\n([\s\S]*?)^```$|`((?:kubectl \w+|npx quorate) [^`]+)`/gm)].flatMap(
+    ([, block, inline = '']) => block?.trim().split('\n') ?? inline,
+  );
+  // The stage has done what "npm start" does, whose own command test/integration/cli-up.test.ts runs.
+  const commands = lines.filter((line) => !/^npm (ci && npm start|test)\b/.test(line));
+  assert.ok(commands.length >= 15, `found ${commands.length} command lines`);
   for (const line of commands) await assertWorks(line);
   await stage.kubectl('delete', '-f', 'deploy/examples/etcd.yaml');
   await cluster.settled(5);

@@ -125,7 +125,7 @@ export const scenarios: Record<string, Scenario> = {
       steps: [...smokeSteps(engine), restored(engine, mode)],
     })),
 
-  /** The README's table. */
+  /** What docs/reference/databases.md says of every engine. */
   lifecycle(engine, start) {
     const { name, versions, config } = engine;
     const { more, back } = sizesOf(engine, start);

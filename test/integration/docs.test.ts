@@ -7,6 +7,7 @@ import { engineOf, engines } from '../../libs/engines/index.ts';
 import { engineNames } from '../../libs/engines/names.ts';
 import { nameProblem } from '../../libs/members/names.ts';
 import { definitionsOf } from '../../libs/reconciler/definitions.ts';
+import { version } from '../../libs/service/version.ts';
 import { helm, objectsIn, render, workloadsOf } from '../support/chart.ts';
 
 /** Checks the docs against the chart. The end-to-end tests cover commands that need a cluster. */
@@ -48,7 +49,11 @@ describe('documentation', () => {
     for (const command of commands) {
       // Only rendered, since there is no cluster to install in.
       const ofCluster = ['--create-namespace', '--reset-then-reuse-values'];
-      const words = command.replaceAll("'", '').split(' ');
+      const local = command.replace(
+        `oci://ghcr.io/OWNER/charts/quorate --version ${version}`,
+        'deploy/helm/quorate',
+      );
+      const words = local.replaceAll("'", '').split(' ');
       const args = words.filter((word) => !ofCluster.includes(word));
       const objects = objectsIn(await helm(['template', ...args.slice(2)]));
       const containers = workloadsOf(objects).flatMap(({ spec }) => spec.template.spec.containers);
@@ -92,9 +97,9 @@ describe('documentation', () => {
     }
   });
 
-  test('every database has a page, linked from its row in the README', () => {
-    const readme = readFileSync('README.md', 'utf8');
-    const rows = [...readme.matchAll(/^\| \[[^\]]+\]\(docs\/engines\/([^)]+)\.md\) \|/gm)].map(
+  test('every database has a page, and a row in the table of features', () => {
+    const [readme = '', table = ''] = ['README.md', 'docs/reference/databases.md'].map((path) => readFileSync(path, 'utf8'));
+    const rows = [...table.matchAll(/^\| \[[^\]]+\]\(\.\.\/engines\/([^)]+)\.md\)/gm)].map(
       ([, page]) => page,
     );
     assert.deepEqual(rows.toSorted(), engineNames.toSorted());
@@ -104,11 +109,6 @@ describe('documentation', () => {
       assert.ok(isOffered, `the README says how to try ${name}`);
       assert.match(readFileSync(`docs/engines/${name}.md`, 'utf8'), RegExp(`^kind: ${kind}$`, 'm'), name);
     }
-  });
-
-  test("every engine has a row in the README's table", () => {
-    for (const name of engineNames)
-      assert.ok(readFileSync('README.md', 'utf8').includes(`](docs/engines/${name}.md) | ✓`), name);
   });
 
   test('every internal link resolves', () => {
