@@ -79,7 +79,7 @@ services:
     restart: unless-stopped
 
   nats:
-    image: docker.io/library/nats:2.14.5-alpine
+    image: docker.io/library/nats:2.14.10-alpine
     command: [nats-server, --jetstream, --store_dir=/data, --port=4222, --http_port=8222]
     volumes:
       - nats:/data
@@ -91,7 +91,7 @@ services:
     restart: unless-stopped
 
   redis:
-    image: docker.io/library/redis:7.2.16-alpine
+    image: docker.io/library/redis:7.2.17-alpine
     command: [redis-server, --appendonly, "yes", --save, "", --maxmemory-policy, noeviction, --hz, "1"]
     volumes:
       - redis:/data

@@ -63,14 +63,14 @@ export const nats = group('NATS with JetStream: the message bus.', {
   auth: group('Credentials for an external NATS.', {
     existingSecret: text('Secret with the credentials. Leave it empty if none are needed.'),
     userKey: text('Secret key of the user name.'),
-    passwordKey: text('Key in the Secret of the password.'),
+    passwordKey: text('Secret key of the password.'),
     tokenKey: text('Secret key of a token, used instead of user and password.'),
     credsKey: text('Secret key of a credentials file (JWT and seed) from `nsc generate creds`.'),
   }),
   tls: tls('NATS'),
   image: group(
     'Image of the bundled NATS. It needs `nats-server`, `sh`, `sleep` and `chown` on its PATH.',
-    image('docker.io/library/nats', '2.14.5-alpine'),
+    image('docker.io/library/nats', '2.14.10-alpine'),
   ),
   persistence,
   resources: resources({ cpu: '50m', memory: '192Mi' }, { cpu: '1', memory: '512Mi' }),
@@ -90,7 +90,7 @@ export const redis = group('Redis: the task queue.', {
   tls: tls('Redis'),
   image: group(
     'Image of the bundled Redis. It needs `redis-server` and `sleep` on its PATH, and `sh` for a login.',
-    image('docker.io/library/redis', '7.2.16-alpine'),
+    image('docker.io/library/redis', '7.2.17-alpine'),
   ),
   persistence: group('Optional PVC for the bundled Redis. Quorate refills an empty Redis by itself.', {
     enabled: z.boolean().default(false).describe('Creates the PVC. The volume must honour `fsGroup`.'),

@@ -238,7 +238,9 @@ export const values = z.strictObject({
       nodeSelector: z
         .record(z.string(), z.string())
         .default({})
-        .describe('Limits it to some nodes. It must run where the applications do.'),
+        .describe(
+          'Limits the node agent to some nodes. The agent must run on the nodes where the applications run.',
+        ),
       netnsPath: z
         .string()
         .default('/var/run/netns')
@@ -354,7 +356,7 @@ export const values = z.strictObject({
     .boolean()
     .default(true)
     .describe(
-      'Whether the pods of one `size` wait for those of the other to end. GKE Autopilot refuses that rule. Without it, the chart refuses to change `size`.',
+      'Adds a required pod anti-affinity, so that after a change of `size` the new pods wait until the old pods have ended. GKE Autopilot refuses that rule. If this is false, the chart refuses to change `size`.',
     ),
   priorityClassName: text(
     'PriorityClass of all pods, e.g. `system-cluster-critical`. Databases are repaired only while Quorate ' +

@@ -189,7 +189,7 @@ spec:
                   required:
                     - secret
                 type:
-                  description: 'Only for databases that have several, and their pages name the default. A physical backup copies
+                  description: 'Backup type, if the database has several. Its page names the default. A physical backup copies
                     the data files. A logical one is a dump: it restores more slowly, but also into other
                     versions. The type dump is a logical backup without PITR. A snapshot backup keeps the data
                     in CSI VolumeSnapshots, which "encryption" does not cover.'
@@ -205,14 +205,14 @@ spec:
                   maxLength: 253
                   pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
                 incremental:
-                  description: Whether backups share their unchanged data. That is unsafe if the bucket expires or locks objects
-                    by age. By default they do, unless the bucket has such a rule or does not tell.
+                  description: Whether backups share unchanged data. That is unsafe if the bucket expires or locks objects by
+                    age. On by default, unless the bucket has such a rule or its rules cannot be read.
                   type: boolean
                 keep:
                   description: "Retention of the cluster's backups at this destination: a count (7) or an age (30d). Older
                     backups are deleted once this one is complete. Only backups that set this field are ever
-                    deleted. At the destination of a schedule, another value than the schedule has applies to
-                    this backup alone, however that destination is spelt."
+                    deleted. At the destination of a schedule, however it is spelt, a value that differs from
+                    the schedule's applies only to this backup."
                   x-kubernetes-int-or-string: true
                 extra:
                   description: Excludes this backup from the count in "keep". It is deleted once that many newer backups exist.
@@ -287,10 +287,10 @@ spec:
                       properties:
                         does:
                           type: string
-                          description: What Quorate then does.
+                          description: What Quorate does if you accept the loss.
                         loses:
                           type: string
-                          description: What that discards.
+                          description: The data that is discarded if you accept the loss.
                       required:
                         - does
                         - loses

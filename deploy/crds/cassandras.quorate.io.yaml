@@ -146,8 +146,8 @@ spec:
                         pattern: ^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
                         description: The namespace.
                       prefix:
-                        description: Its names start with this prefix and one of "_", "-", "." or ":". Whatever has such a name
-                          belongs to it. Defaults to the namespace, with "_" for "-".
+                        description: The tenant owns all names that start with this prefix and one of "_", "-", "." or ":". Defaults
+                          to the namespace, with "_" for "-".
                         type: string
                         maxLength: 40
                       maxUsers:
@@ -157,7 +157,7 @@ spec:
                         maximum: 250
                         format: int32
                       allow:
-                        description: "What its resources may ask for beyond their own names: these flags, and these entries of lists."
+                        description: The flags and list entries that the tenant may use for rights beyond its own prefix.
                         type: object
                         properties:
                           superuser:
@@ -167,7 +167,7 @@ spec:
                             description: Lets it create databases, as Django's test runner does.
                             type: boolean
                           memberOf:
-                            description: Users and roles whose rights it has too.
+                            description: Users and roles whose rights this user also has.
                             maxItems: 50
                             type: array
                             items:
@@ -236,7 +236,7 @@ spec:
                         description: Lets it create databases, as Django's test runner does.
                         type: boolean
                       memberOf:
-                        description: Users and roles whose rights it has too.
+                        description: Users and roles whose rights this user also has.
                         maxItems: 50
                         type: array
                         items:
@@ -425,8 +425,8 @@ spec:
                       required:
                         - secret
                     incremental:
-                      description: Whether backups share their unchanged data. That is unsafe if the bucket expires or locks objects
-                        by age. By default they do, unless the bucket has such a rule or does not tell.
+                      description: Whether backups share unchanged data. That is unsafe if the bucket expires or locks objects by
+                        age. On by default, unless the bucket has such a rule or its rules cannot be read.
                       type: boolean
                     schedule:
                       description: "Backup schedule in cron format: minute, hour, day, month, weekday. If unset, backups run only
@@ -891,15 +891,15 @@ spec:
                   description: While true, the cluster has no pods. Its PVCs, passwords and CA are kept.
                   type: boolean
                 drainPolicy:
-                  description: What a drain does if the cluster is too small to stay available without one member. The default
-                    depends on the kind, and `quorate plan --drain` shows it.
+                  description: What a node drain does if the cluster is too small to stay available without one member. The
+                    default depends on the kind, and `quorate plan --drain` shows it.
                   type: string
                   enum:
                     - Wait
                     - AllowDowntime
                 durability:
                   description: With "strict", a write is acknowledged only once it is synced on more than one member, as far as
-                    the database can. The condition Durable says what it gives.
+                    the database can. The condition Durable reports the result.
                   type: string
                   enum:
                     - default
@@ -1004,10 +1004,10 @@ spec:
                       properties:
                         does:
                           type: string
-                          description: What Quorate then does.
+                          description: What Quorate does if you accept the loss.
                         loses:
                           type: string
-                          description: What that discards.
+                          description: The data that is discarded if you accept the loss.
                       required:
                         - does
                         - loses
@@ -1192,7 +1192,8 @@ spec:
                     required:
                       - name
                 faultTolerance:
-                  description: How many more members may be lost before the cluster is unavailable. Negative if it is.
+                  description: How many more members may be lost before the cluster is unavailable. Negative if it is already
+                    unavailable.
                   type: integer
                   format: int64
                 certificate:
@@ -1234,7 +1235,7 @@ spec:
                           description: When Quorate found the new primary.
                         seconds:
                           type: number
-                          description: Time since Quorate found the old one lost.
+                          description: Seconds from detecting the loss to finding the new primary.
                       required:
                         - from
                         - to
@@ -1317,7 +1318,7 @@ spec:
                       description: The earliest time that a Restore accepts in "at".
                       type: string
                     pitrUntil:
-                      description: The latest such time. Set only while archiving is behind.
+                      description: The latest time that it accepts. Set only while archiving is behind.
                       type: string
                     afterKubernetesLoss:
                       description: What would be left if this Kubernetes cluster were lost, with its PVCs and VolumeSnapshots.
@@ -1330,10 +1331,10 @@ spec:
                           type: string
                           description: Directory of the backup at its destination.
                         writesUntil:
-                          description: Later writes would be lost.
+                          description: Writes after this time would be lost.
                           type: string
                         maxLossSeconds:
-                          description: "Set instead of writesUntil while the archive continues the backup: the RPO."
+                          description: The RPO, in seconds. Set instead of writesUntil while the archive is current.
                           type: integer
                           format: int64
                       required:

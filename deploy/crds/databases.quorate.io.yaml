@@ -71,7 +71,7 @@ spec:
                   type: string
                   minLength: 1
                   maxLength: 63
-                  description: The name in the database of a User in this namespace. It gets all privileges.
+                  description: "The owner, which gets all privileges: a User in this namespace, by its name in the database."
                 characterSet:
                   description: Default character set of its new tables, e.g. utf8mb4.
                   type: string
@@ -146,7 +146,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "Ready: the cluster has it as specified."
+                        description: "Ready: the resource is applied in the cluster as specified."
                       status:
                         type: string
                         enum:
@@ -181,7 +181,7 @@ spec:
                   description: The name in the database.
                   type: string
                 allowedRights:
-                  description: The rights that a User has by the allow of its tenant, or by another namespace's sharedWith.
+                  description: The rights that a User gets from "allow" in spec.tenants, or from another namespace's sharedWith.
                   type: array
                   items:
                     type: string

@@ -218,8 +218,8 @@ spec:
                       minLength: 1
                       description: Name of the target cluster.
                     namespace:
-                      description: Namespace of the cluster, if it is another team's. That needs "database" or "listDrops", "of",
-                        and maxRestores in the cluster's spec.tenants.
+                      description: Namespace of the cluster, if it is not that of this Restore. That requires "of", either
+                        "database" or "listDrops", and maxRestores in the cluster's spec.tenants.
                       type: string
                       pattern: ^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
                     replace:
@@ -375,10 +375,10 @@ spec:
                       properties:
                         does:
                           type: string
-                          description: What Quorate then does.
+                          description: What Quorate does if you accept the loss.
                         loses:
                           type: string
-                          description: What that discards.
+                          description: The data that is discarded if you accept the loss.
                       required:
                         - does
                         - loses

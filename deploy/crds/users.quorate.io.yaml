@@ -135,13 +135,13 @@ spec:
                   description: Lets it read the statistics and the sessions of the whole cluster.
                   type: boolean
                 connectionLimit:
-                  description: Its most connections to each member.
+                  description: Maximum connections of the user to each member.
                   type: integer
                   minimum: 1
                   maximum: 100000
                   format: int32
                 memberOf:
-                  description: Users and roles whose rights it has too.
+                  description: Users and roles whose rights this user also has.
                   maxItems: 50
                   type: array
                   items:
@@ -189,8 +189,8 @@ spec:
                         description: As in GRANT, e.g. ALL, RELOAD or CREATE VIEW.
                         maxLength: 2048
                       database:
-                        description: It need not exist. "test_*" matches all names that start with "test_". Without it, the privilege
-                          is global.
+                        description: The database, which need not exist. "test_*" matches all names that start with "test_". Without
+                          it, the privilege is global.
                         type: string
                         pattern: ^[\w-]{1,63}\*?$
                         maxLength: 2048
@@ -371,7 +371,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "Ready: the cluster has it as specified."
+                        description: "Ready: the resource is applied in the cluster as specified."
                       status:
                         type: string
                         enum:
@@ -406,7 +406,7 @@ spec:
                   description: The name in the database.
                   type: string
                 allowedRights:
-                  description: The rights that a User has by the allow of its tenant, or by another namespace's sharedWith.
+                  description: The rights that a User gets from "allow" in spec.tenants, or from another namespace's sharedWith.
                   type: array
                   items:
                     type: string

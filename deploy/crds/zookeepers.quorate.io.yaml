@@ -290,8 +290,8 @@ spec:
                       required:
                         - secret
                     incremental:
-                      description: Whether backups share their unchanged data. That is unsafe if the bucket expires or locks objects
-                        by age. By default they do, unless the bucket has such a rule or does not tell.
+                      description: Whether backups share unchanged data. That is unsafe if the bucket expires or locks objects by
+                        age. On by default, unless the bucket has such a rule or its rules cannot be read.
                       type: boolean
                     schedule:
                       description: "Backup schedule in cron format: minute, hour, day, month, weekday. If unset, backups run only
@@ -780,15 +780,15 @@ spec:
                   description: While true, the cluster has no pods. Its PVCs, passwords and CA are kept.
                   type: boolean
                 drainPolicy:
-                  description: What a drain does if the cluster is too small to stay available without one member. The default
-                    depends on the kind, and `quorate plan --drain` shows it.
+                  description: What a node drain does if the cluster is too small to stay available without one member. The
+                    default depends on the kind, and `quorate plan --drain` shows it.
                   type: string
                   enum:
                     - Wait
                     - AllowDowntime
                 durability:
                   description: With "strict", a write is acknowledged only once it is synced on more than one member, as far as
-                    the database can. The condition Durable says what it gives.
+                    the database can. The condition Durable reports the result.
                   type: string
                   enum:
                     - default
@@ -893,10 +893,10 @@ spec:
                       properties:
                         does:
                           type: string
-                          description: What Quorate then does.
+                          description: What Quorate does if you accept the loss.
                         loses:
                           type: string
-                          description: What that discards.
+                          description: The data that is discarded if you accept the loss.
                       required:
                         - does
                         - loses
@@ -1081,7 +1081,8 @@ spec:
                     required:
                       - name
                 faultTolerance:
-                  description: How many more members may be lost before the cluster is unavailable. Negative if it is.
+                  description: How many more members may be lost before the cluster is unavailable. Negative if it is already
+                    unavailable.
                   type: integer
                   format: int64
                 certificate:
@@ -1123,7 +1124,7 @@ spec:
                           description: When Quorate found the new primary.
                         seconds:
                           type: number
-                          description: Time since Quorate found the old one lost.
+                          description: Seconds from detecting the loss to finding the new primary.
                       required:
                         - from
                         - to
@@ -1206,7 +1207,7 @@ spec:
                       description: The earliest time that a Restore accepts in "at".
                       type: string
                     pitrUntil:
-                      description: The latest such time. Set only while archiving is behind.
+                      description: The latest time that it accepts. Set only while archiving is behind.
                       type: string
                     afterKubernetesLoss:
                       description: What would be left if this Kubernetes cluster were lost, with its PVCs and VolumeSnapshots.
@@ -1219,10 +1220,10 @@ spec:
                           type: string
                           description: Directory of the backup at its destination.
                         writesUntil:
-                          description: Later writes would be lost.
+                          description: Writes after this time would be lost.
                           type: string
                         maxLossSeconds:
-                          description: "Set instead of writesUntil while the archive continues the backup: the RPO."
+                          description: The RPO, in seconds. Set instead of writesUntil while the archive is current.
                           type: integer
                           format: int64
                       required:

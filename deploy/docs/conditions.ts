@@ -48,10 +48,10 @@ export function conditionsReference(sources: Source[]): Reference {
     text: page(
       'libs/engines/reasons.ts',
       'Conditions and reasons',
-      'A reason appears in conditions, in `quorate events` and in decision records. Most name the situation that a reconcile found. See also [troubleshooting](../operations/troubleshooting.md).',
+      'This page lists the conditions that Quorate reports in `status.conditions`, and their reasons. A reason also appears in `quorate events` and in decision records. Most reasons name the situation that a reconcile found. See also [troubleshooting](../operations/troubleshooting.md).',
       '## Condition types',
       table(['Type', 'Good', 'Otherwise', 'Only for', 'Meaning'], types),
-      '*Good* is the status of a healthy, idle cluster. *Otherwise* says how much another status matters. `quorate status` and the console sort and colour by it:',
+      '*Good* is the status of a healthy, idle cluster. *Otherwise* is the severity of the condition when it has another status. `quorate status` and the console sort and colour conditions by severity:',
       table(['Severity', 'Meaning'], Object.entries(severities)),
       ...sections.flatMap((section) => [`## ${section}`, tableOf(section)]),
     ),

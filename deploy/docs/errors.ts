@@ -23,7 +23,7 @@ export function errorsReference(sources: Source[]): Reference {
     text: page(
       'the error catalogues',
       'Error codes',
-      'Codes appear in logs, decision records, metrics and traces. A transient error can pass without any change. An error that is in no catalogue has the code `UNEXPECTED`, and counts as transient.',
+      'This page lists the error codes that appear in logs, decision records, metrics and traces. A transient error can go away without any action of yours. An error that is not listed here has the code `UNEXPECTED`, and counts as transient.',
       ...sections.flatMap(([engine, some]) => [
         `## ${engine ?? 'Quorate'}`,
         table(['Code', 'Transient', 'Message', 'What to do'], some.flatMap(rowsOf)),

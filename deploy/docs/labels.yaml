@@ -1,37 +1,37 @@
 # The text of docs/reference/labels-and-annotations.md. Each key begins with "quorate.io/".
 Labels that you set:
-  adopt-into: On a Service, workload, Secret or PVC. `ENGINE.NAME` of the cluster that may adopt it. The chart's admission policy guards it.
+  adopt-into: On a Service, workload, Secret or PVC. The value is `ENGINE.NAME` of the cluster that may adopt the object. The chart's admission policy guards this label.
   channel: On a resource. The Quorate release that should manage it.
   kube: On a Secret with a kubeconfig. Registers a Kubernetes cluster under this id.
-  upgrades-by: On a cluster. The other namespace whose Upgrades may include it.
+  upgrades-by: On a cluster. Names another namespace whose Upgrade resources may include this cluster.
 Annotations that you set on a cluster:
-  accept-loss: Accepts a permanent data loss. The value is `status.blocked.loss`.
+  accept-loss: Accepts a permanent data loss. Set it to the value of `status.blocked.loss`.
   approval: "`required` holds every spec edit until its plan is approved."
   approved-plan: The hash of the approved plan.
-  back-to: Confirms the rollback of a major upgrade to this version, without the writes since.
-  inert: "What is off in a copy: `none`, or a list of `server`, `sidecars`, `expiry` and `egress`. Also on a Restore, for the cluster that it restores."
+  back-to: Confirms the rollback of a major upgrade to the version in the value. The writes since the upgrade are lost.
+  inert: "What is turned off in a restored copy: `none`, or a list of `server`, `sidecars`, `expiry` and `egress`. You can also set it on a Restore, for the cluster that it restores."
   inert-copies: The value of `quorate.io/inert` for this cluster's drills and other copies.
-  retry: Any new value runs work again that is held back with the reason `WorkerCrashed`.
-  undo-restore: The name of an unfinished Restore in place. The old data returns. Quorate removes it.
-  maintenance-until: A time, until which a maintenance window is open.
-  restart-at: A time. From then on, older pods are restarted one at a time. It can stay afterwards.
+  retry: Set it to any new value to retry work that Quorate has stopped running with the reason `WorkerCrashed`.
+  undo-restore: Set it to the name of an unfinished in-place Restore to return to the old data. Quorate then removes the annotation.
+  maintenance-until: Opens a maintenance window until the time in the value.
+  restart-at: A time. Once it has passed, the pods that are older than that time are restarted one at a time. You need not remove the annotation afterwards.
   promote: "`planned`, `forced` or `after:POSITION`. Promotes a cluster that follows `spec.source`. Quorate removes it afterwards."
   demote: "`planned` or `discard`. Makes the cluster a standby of `spec.source`. Quorate removes it afterwards."
-  retry-cutover: The value that `Blocked` names. Allows one more cutover of a major upgrade.
+  retry-cutover: Allows one more attempt at the cutover of a major upgrade. Set it to the value that the condition `Blocked` names.
   switchover-to: The name of the next primary. Quorate removes it when the switchover has ended.
-  replace: The name of a member to replace. It can stay afterwards.
+  replace: The name of a member to replace. You need not remove the annotation afterwards.
 Labels that Quorate sets:
   cluster: On every owned object. The cluster's name.
-  downloading: On the member of an inert copy. It has egress until it has downloaded its backup.
+  downloading: On a member of an inert copy. Allows the member egress until it has downloaded its backup.
   engine: On every owned object. The engine's name.
   group: On pods and PVCs, also as an annotation. The rack, or `controller` or `broker`.
-  volume: On each PVC of a member but its data PVC, also as an annotation. The volume's name, e.g. `log`.
+  volume: On each PVC of a member except its data PVC, also as an annotation. The volume's name, e.g. `log`.
   backup-of: On a complete Backup. The name of its cluster.
-  keep-until: On a retained PVC. When it is deleted, or `forever`. You may change it.
+  keep-until: On a retained PVC. The time at which Quorate deletes the PVC, or `forever`. You may change it.
   member: On pods and PVCs. The member's number.
   role: On pods. The member's role, such as `primary`. Set it only to force a promotion.
-  serving: On pods, while a sidecar is not ready, or a fenced pod still is. The Services select by it then.
-  fenced: On a dead, hung or isolated member that the database goes on without. No Service leads to it.
+  serving: "On the pods that should get clients, while pod readiness would give the wrong endpoints: a sidecar is not ready, or a fenced pod is still ready. The Services then select by this label."
+  fenced: On a dead, hung or isolated member, once the database continues without it. No Service routes to that pod.
 Internal annotations on resources:
   accepted-spec: The last valid and approved spec.
   asked-by: The release that has requested this resource.
@@ -40,18 +40,18 @@ Internal annotations on resources:
   held-by: The release that manages this resource. Absent for the main release.
   identity: The first release's name for `quorate.io/notes`.
   reset-connections: On a fenced pod. The ports whose connections the node agents reset, and until when.
-  disruptions: How often members have been disrupted for the same reason. Remove it to renew the budgets.
+  disruptions: How often members have been disrupted for the same reason. Quorate limits these repeats. Remove the annotation to reset the counts.
   disks: The members whose volumes take no writes, and since when.
   config-keys: On a Topic, the config keys that it has set.
   rotation: On a User's password Secret, the `spec.rotation` that it was generated for.
   database: On a User's binding Secret, the first database that it has owned.
   tenants: The other namespaces that have Users, Databases or Topics in the cluster.
   user: On a Secret, the User that it belongs to.
-  owns: "On a Database or Topic with `deletionPolicy: Delete`, the data that its deletion drops."
+  owns: "On a Database or Topic with `deletionPolicy: Delete`. Names the data that is dropped when the resource is deleted."
   partial-restore: A finalizer. It holds the Restore of a database or table until its half-loaded copy is dropped.
   delete-data: A finalizer. It holds a Database or Topic until its data is deleted.
-  rollout: The pod spec and the images that last worked, and the trial of a later one.
-  inherited-metadata: The `spec.inheritedMetadata` that the objects have.
+  rollout: The pod spec and the images that last worked, and the state of the trial of a newer pod spec.
+  inherited-metadata: The value of `spec.inheritedMetadata` that was last applied to the cluster's objects.
   issuer: The cert-manager issuer in use.
   last-backup: The result of the latest backup.
   last-drill: The result of the latest drill.
@@ -70,21 +70,21 @@ Internal annotations on pods:
   before-adoption: On an adopted Service or workload, what `quorate adopt --undo` restores.
   leads-to: On an adopted headless Service, which has no selector. The cluster that its names resolve to.
   exempted: On an adopted Service or workload. The annotations for Flux that `quorate adopt` has added, and that `--undo` removes.
-  restarted-run: On an adopted workload, the run of its server that `restartSource` ends.
+  restarted-run: On an adopted workload. Identifies the run of the source's server that Quorate ends for `restartSource`.
   adoption: In the selector of an adopted Service, so that it matches no pod.
-  order: The phase and the primary, for the pod `<name>-source`.
+  order: On the pod `<name>-source`. Tells that pod the current phase and the primary.
   snapshots: On a backup pod, the state of its VolumeSnapshots.
-  snapshot-of: On a VolumeSnapshot, its backup and its member. Quorate deletes none without it.
+  snapshot-of: On a VolumeSnapshot. Names its backup and its member. Quorate never deletes a VolumeSnapshot that lacks this annotation.
   from-snapshot: On a PVC, the VolumeSnapshot that it was made from. A data PVC loses it once its member is ready.
   primary-host: The host of the primary, for the pod `<name>-log`.
   command: A command that a helper in the pod must run.
   config: The database's configuration, read at every container start.
   config-outcome: Which container ended or rejected a configuration, and why.
-  default-uid: The uid that Quorate chose. Only such a pod is adapted to Pod Security or OpenShift.
+  default-uid: The uid that Quorate chose for the pod. Only a pod with this annotation is adapted to Pod Security or OpenShift.
   backup-gave-way: When and why Quorate last released a backup's lock or replication slot on this member.
-  switching-over: On a primary whose switchover has begun. Its role label then counts only while it still is the primary.
+  switching-over: On a primary whose switchover has begun. Quorate then trusts the pod's role label only while the member is still the primary.
   left-role: The role that the member has lost, and when its client sessions were last ended.
-  first-start: How the member bootstraps. Empty once it has.
+  first-start: How the member bootstraps. The value is empty once the member has bootstrapped.
   fixed-size: Kubernetes refused an in-place resize.
   image: The requested image, before admission rewrote it.
   made-for: A digest of the spec that the pod was created for. Also on PVCs.
@@ -106,6 +106,6 @@ Internal annotations on other objects:
   port-changed-at: On the Secret `<name>-app`. When its port changed.
   seen-uid: On a PVC. Its own uid, to recognize a restored copy.
   storage: On a PVC. The size and class of the last spec that it satisfied, to detect an edit.
-  holder-addresses: On the Lease. The addresses of its holder and of that one's servers. If one stops accepting connections, the spare operator acquires the Lease sooner.
-  unreachable: On the Lease. Members that the main pods cannot connect to. If the spare operator can, it acquires the Lease.
+  holder-addresses: On the Lease. The addresses of the Lease's holder and of the servers that the holder needs. If one of them stops accepting connections, the spare operator acquires the Lease sooner.
+  unreachable: On the Lease. Members that Quorate's main pods cannot connect to. If the spare operator can connect to them, it acquires the Lease.
   wanted-by: On the Lease. The process that asks the holder to release it.

@@ -47,7 +47,7 @@ export function metricsMarkdown(): string {
   return page(
     "the services' metrics",
     'Metrics',
-    'The combined operator exports the metrics of all three services. [Monitoring](../operations/monitoring.md) covers scraping and alerts.',
+    'This page lists the Prometheus metrics that Quorate exports. The combined operator exports the metrics of all three services: the watcher, the worker and the observer. "By" introduces the labels of a metric, and the label `kube` is the ID of the Kubernetes cluster. [Monitoring](../operations/monitoring.md) covers scraping and alerts.',
     table(['Metric', 'Service', 'Meaning'], rows),
     'Each service also exports `process_*` and `nodejs_*`. The event loop lag is sampled four times a second, from the first scrape on.',
   );

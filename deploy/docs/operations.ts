@@ -6,7 +6,7 @@ export const operationsMarkdown = (): string =>
   page(
     'libs/members/precedence/table.ts',
     'What waits for what',
-    'All work on a cluster has a class. `status.operations` lists the work in progress, and the work that waits. See [reconciliation](../concepts/reconciliation.md#the-arbiter).',
+    'This page shows which work on a cluster runs, waits or is refused while something else is in progress. All work has one of the classes below, which are listed with the most urgent first. `status.operations` lists the work in progress, and the work that waits. See [reconciliation](../concepts/reconciliation.md#the-arbiter).',
     table(
       ['Class', 'For example'],
       Object.entries(workClasses).map(([name, examples]) => [code(name), examples]),
@@ -16,7 +16,7 @@ export const operationsMarkdown = (): string =>
       ['Work', ...Object.values(obstacles)],
       Object.entries(verdicts).map(([work, row]) => [code(work), ...row]),
     ),
-    'The last five rows are requests that differ from their class. A refused request is answered at once, with its cause, and never runs later. A replacement still needs the other members to hold all data.',
-    'Work waits for a repair while that repair has a step to take. While the repair only waits for a member, safe changes go on, such as removing that member in a scale-in.',
+    'Each row is a class of work, and each column is a state of the cluster. The last five rows are single requests that do not follow the row of their class. Quorate reports the cause of a refusal at once, and never runs a refused request later. Even where `replace` runs, a member is replaced only if the other members hold all its data.',
+    'Other work waits for a repair only while that repair has a step to run. While the repair is merely waiting for a member, safe changes continue, such as removing that member in a scale-in.',
     'With [approval](../operations/plan-and-approval.md), an edit of the spec waits until it is approved. All work on the accepted spec goes on.',
   );

@@ -19,7 +19,7 @@ const sections: [title: string, about: string, shape: Shape][] = [
   ['Watcher', '', without(watcherSettings.shape, settings.shape)],
   ['Worker', '', without(workerSettings.shape, { ...settings.shape, ...redisSettings.shape })],
   ['Console', '', without(consoleSettings.shape, settings.shape)],
-  ['Node agent', 'It reads none of the others.', nodeAgentSettings.shape],
+  ['Node agent', 'The node agent reads none of the settings in the sections above.', nodeAgentSettings.shape],
 ];
 
 /** `docs/reference/settings.md`: every setting of the services, from the schemas that read them. */
@@ -41,7 +41,7 @@ const introduction = `<!-- Generated from the settings' schemas by "npm run gene
 
 The services read their settings from environment variables. The Helm chart sets them from its [values](chart-values.md).
 An empty variable counts as unset. An invalid one stops the service at startup, with a log line that names it and omits its value.
-Supply those marked secret from a Secret. Files are read again for every new connection, so renewed certificates need no restart.
+Supply the variables that are marked "Secret" from a Kubernetes Secret. Files are read again for every new connection, so renewed certificates need no restart.
 
 The Kubernetes API is found through \`KUBECONFIG\`, \`~/.kube/config\` or the pod's ServiceAccount.
 \`LOG_LEVEL\` is \`debug\`, \`info\` (the default), \`warn\` or \`error\`.

@@ -8,12 +8,14 @@ export const versionsMarkdown = (): string =>
 const introduction = `<!-- Generated from libs/engines/versions.ts by "npm run generate". -->
 # Supported versions
 
+This page lists the database versions that Quorate knows, with their defaults and upgrade paths.
 Quorate runs any version that a CRD accepts. The condition \`VersionSupported\` and \`quorate status\` warn about an end-of-life version.
 The condition is \`Unknown\` for a series that is not listed here.
 
 A resource without \`spec.version\` gets the default when it is created, and keeps it. \`kubectl replace\`, or applying a deleted
 cluster again, gives it the current default. So set \`spec.version\` in production.
 
+"Upgrades from" is the oldest version that can be upgraded to the series in one step.
 "Tested" means that a cluster of that version was created, written to and read back, with [a stand-in for its image](../development/testing.md#test-images).
 `;
 

@@ -541,8 +541,8 @@ spec:
                       required:
                         - secret
                     incremental:
-                      description: Whether backups share their unchanged data. That is unsafe if the bucket expires or locks objects
-                        by age. By default they do, unless the bucket has such a rule or does not tell.
+                      description: Whether backups share unchanged data. That is unsafe if the bucket expires or locks objects by
+                        age. On by default, unless the bucket has such a rule or its rules cannot be read.
                       type: boolean
                     schedule:
                       description: "Backup schedule in cron format: minute, hour, day, month, weekday. If unset, backups run only
@@ -983,15 +983,15 @@ spec:
                   description: While true, the cluster has no pods. Its PVCs, passwords and CA are kept.
                   type: boolean
                 drainPolicy:
-                  description: What a drain does if the cluster is too small to stay available without one member. The default
-                    depends on the kind, and `quorate plan --drain` shows it.
+                  description: What a node drain does if the cluster is too small to stay available without one member. The
+                    default depends on the kind, and `quorate plan --drain` shows it.
                   type: string
                   enum:
                     - Wait
                     - AllowDowntime
                 durability:
                   description: With "strict", a write is acknowledged only once it is synced on more than one member, as far as
-                    the database can. The condition Durable says what it gives.
+                    the database can. The condition Durable reports the result.
                   type: string
                   enum:
                     - default
@@ -1098,10 +1098,10 @@ spec:
                       properties:
                         does:
                           type: string
-                          description: What Quorate then does.
+                          description: What Quorate does if you accept the loss.
                         loses:
                           type: string
-                          description: What that discards.
+                          description: The data that is discarded if you accept the loss.
                       required:
                         - does
                         - loses
@@ -1286,7 +1286,8 @@ spec:
                     required:
                       - name
                 faultTolerance:
-                  description: How many more members may be lost before the cluster is unavailable. Negative if it is.
+                  description: How many more members may be lost before the cluster is unavailable. Negative if it is already
+                    unavailable.
                   type: integer
                   format: int64
                 certificate:
@@ -1328,7 +1329,7 @@ spec:
                           description: When Quorate found the new primary.
                         seconds:
                           type: number
-                          description: Time since Quorate found the old one lost.
+                          description: Seconds from detecting the loss to finding the new primary.
                       required:
                         - from
                         - to
@@ -1411,7 +1412,7 @@ spec:
                       description: The earliest time that a Restore accepts in "at".
                       type: string
                     pitrUntil:
-                      description: The latest such time. Set only while archiving is behind.
+                      description: The latest time that it accepts. Set only while archiving is behind.
                       type: string
                     afterKubernetesLoss:
                       description: What would be left if this Kubernetes cluster were lost, with its PVCs and VolumeSnapshots.
@@ -1424,10 +1425,10 @@ spec:
                           type: string
                           description: Directory of the backup at its destination.
                         writesUntil:
-                          description: Later writes would be lost.
+                          description: Writes after this time would be lost.
                           type: string
                         maxLossSeconds:
-                          description: "Set instead of writesUntil while the archive continues the backup: the RPO."
+                          description: The RPO, in seconds. Set instead of writesUntil while the archive is current.
                           type: integer
                           format: int64
                       required:
@@ -1681,7 +1682,7 @@ spec:
                   required:
                     - secret
                 type:
-                  description: 'Only for databases that have several, and their pages name the default. A physical backup copies
+                  description: 'Backup type, if the database has several. Its page names the default. A physical backup copies
                     the data files. A logical one is a dump: it restores more slowly, but also into other
                     versions. The type dump is a logical backup without PITR. A snapshot backup keeps the data
                     in CSI VolumeSnapshots, which "encryption" does not cover.'
@@ -1697,14 +1698,14 @@ spec:
                   maxLength: 253
                   pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
                 incremental:
-                  description: Whether backups share their unchanged data. That is unsafe if the bucket expires or locks objects
-                    by age. By default they do, unless the bucket has such a rule or does not tell.
+                  description: Whether backups share unchanged data. That is unsafe if the bucket expires or locks objects by
+                    age. On by default, unless the bucket has such a rule or its rules cannot be read.
                   type: boolean
                 keep:
                   description: "Retention of the cluster's backups at this destination: a count (7) or an age (30d). Older
                     backups are deleted once this one is complete. Only backups that set this field are ever
-                    deleted. At the destination of a schedule, another value than the schedule has applies to
-                    this backup alone, however that destination is spelt."
+                    deleted. At the destination of a schedule, however it is spelt, a value that differs from
+                    the schedule's applies only to this backup."
                   x-kubernetes-int-or-string: true
                 extra:
                   description: Excludes this backup from the count in "keep". It is deleted once that many newer backups exist.
@@ -1779,10 +1780,10 @@ spec:
                       properties:
                         does:
                           type: string
-                          description: What Quorate then does.
+                          description: What Quorate does if you accept the loss.
                         loses:
                           type: string
-                          description: What that discards.
+                          description: The data that is discarded if you accept the loss.
                       required:
                         - does
                         - loses
@@ -2006,8 +2007,8 @@ spec:
                         pattern: ^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
                         description: The namespace.
                       prefix:
-                        description: Its names start with this prefix and one of "_", "-", "." or ":". Whatever has such a name
-                          belongs to it. Defaults to the namespace, with "_" for "-".
+                        description: The tenant owns all names that start with this prefix and one of "_", "-", "." or ":". Defaults
+                          to the namespace, with "_" for "-".
                         type: string
                         maxLength: 40
                       maxUsers:
@@ -2017,7 +2018,7 @@ spec:
                         maximum: 250
                         format: int32
                       allow:
-                        description: "What its resources may ask for beyond their own names: these flags, and these entries of lists."
+                        description: The flags and list entries that the tenant may use for rights beyond its own prefix.
                         type: object
                         properties:
                           superuser:
@@ -2027,7 +2028,7 @@ spec:
                             description: Lets it create databases, as Django's test runner does.
                             type: boolean
                           memberOf:
-                            description: Users and roles whose rights it has too.
+                            description: Users and roles whose rights this user also has.
                             maxItems: 50
                             type: array
                             items:
@@ -2096,7 +2097,7 @@ spec:
                         description: Lets it create databases, as Django's test runner does.
                         type: boolean
                       memberOf:
-                        description: Users and roles whose rights it has too.
+                        description: Users and roles whose rights this user also has.
                         maxItems: 50
                         type: array
                         items:
@@ -2285,8 +2286,8 @@ spec:
                       required:
                         - secret
                     incremental:
-                      description: Whether backups share their unchanged data. That is unsafe if the bucket expires or locks objects
-                        by age. By default they do, unless the bucket has such a rule or does not tell.
+                      description: Whether backups share unchanged data. That is unsafe if the bucket expires or locks objects by
+                        age. On by default, unless the bucket has such a rule or its rules cannot be read.
                       type: boolean
                     schedule:
                       description: "Backup schedule in cron format: minute, hour, day, month, weekday. If unset, backups run only
@@ -2751,15 +2752,15 @@ spec:
                   description: While true, the cluster has no pods. Its PVCs, passwords and CA are kept.
                   type: boolean
                 drainPolicy:
-                  description: What a drain does if the cluster is too small to stay available without one member. The default
-                    depends on the kind, and `quorate plan --drain` shows it.
+                  description: What a node drain does if the cluster is too small to stay available without one member. The
+                    default depends on the kind, and `quorate plan --drain` shows it.
                   type: string
                   enum:
                     - Wait
                     - AllowDowntime
                 durability:
                   description: With "strict", a write is acknowledged only once it is synced on more than one member, as far as
-                    the database can. The condition Durable says what it gives.
+                    the database can. The condition Durable reports the result.
                   type: string
                   enum:
                     - default
@@ -2864,10 +2865,10 @@ spec:
                       properties:
                         does:
                           type: string
-                          description: What Quorate then does.
+                          description: What Quorate does if you accept the loss.
                         loses:
                           type: string
-                          description: What that discards.
+                          description: The data that is discarded if you accept the loss.
                       required:
                         - does
                         - loses
@@ -3052,7 +3053,8 @@ spec:
                     required:
                       - name
                 faultTolerance:
-                  description: How many more members may be lost before the cluster is unavailable. Negative if it is.
+                  description: How many more members may be lost before the cluster is unavailable. Negative if it is already
+                    unavailable.
                   type: integer
                   format: int64
                 certificate:
@@ -3094,7 +3096,7 @@ spec:
                           description: When Quorate found the new primary.
                         seconds:
                           type: number
-                          description: Time since Quorate found the old one lost.
+                          description: Seconds from detecting the loss to finding the new primary.
                       required:
                         - from
                         - to
@@ -3177,7 +3179,7 @@ spec:
                       description: The earliest time that a Restore accepts in "at".
                       type: string
                     pitrUntil:
-                      description: The latest such time. Set only while archiving is behind.
+                      description: The latest time that it accepts. Set only while archiving is behind.
                       type: string
                     afterKubernetesLoss:
                       description: What would be left if this Kubernetes cluster were lost, with its PVCs and VolumeSnapshots.
@@ -3190,10 +3192,10 @@ spec:
                           type: string
                           description: Directory of the backup at its destination.
                         writesUntil:
-                          description: Later writes would be lost.
+                          description: Writes after this time would be lost.
                           type: string
                         maxLossSeconds:
-                          description: "Set instead of writesUntil while the archive continues the backup: the RPO."
+                          description: The RPO, in seconds. Set instead of writesUntil while the archive is current.
                           type: integer
                           format: int64
                       required:
@@ -3329,7 +3331,7 @@ spec:
                   type: string
                   minLength: 1
                   maxLength: 63
-                  description: The name in the database of a User in this namespace. It gets all privileges.
+                  description: "The owner, which gets all privileges: a User in this namespace, by its name in the database."
                 characterSet:
                   description: Default character set of its new tables, e.g. utf8mb4.
                   type: string
@@ -3404,7 +3406,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "Ready: the cluster has it as specified."
+                        description: "Ready: the resource is applied in the cluster as specified."
                       status:
                         type: string
                         enum:
@@ -3439,7 +3441,7 @@ spec:
                   description: The name in the database.
                   type: string
                 allowedRights:
-                  description: The rights that a User has by the allow of its tenant, or by another namespace's sharedWith.
+                  description: The rights that a User gets from "allow" in spec.tenants, or from another namespace's sharedWith.
                   type: array
                   items:
                     type: string
@@ -3688,10 +3690,10 @@ spec:
                       properties:
                         does:
                           type: string
-                          description: What Quorate then does.
+                          description: What Quorate does if you accept the loss.
                         loses:
                           type: string
-                          description: What that discards.
+                          description: The data that is discarded if you accept the loss.
                       required:
                         - does
                         - loses
@@ -3792,8 +3794,8 @@ spec:
                     version in spec.version.
                   type: string
                 version:
-                  default: 3.6.14
-                  description: etcd version, e.g. "3.6.14".
+                  default: 3.6.17
+                  description: etcd version, e.g. "3.6.17".
                   type: string
                   pattern: ^v?[0-9]+\.[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$
                 preset:
@@ -3945,8 +3947,8 @@ spec:
                       required:
                         - secret
                     incremental:
-                      description: Whether backups share their unchanged data. That is unsafe if the bucket expires or locks objects
-                        by age. By default they do, unless the bucket has such a rule or does not tell.
+                      description: Whether backups share unchanged data. That is unsafe if the bucket expires or locks objects by
+                        age. On by default, unless the bucket has such a rule or its rules cannot be read.
                       type: boolean
                     schedule:
                       description: "Backup schedule in cron format: minute, hour, day, month, weekday. If unset, backups run only
@@ -4534,15 +4536,15 @@ spec:
                   description: While true, the cluster has no pods. Its PVCs, passwords and CA are kept.
                   type: boolean
                 drainPolicy:
-                  description: What a drain does if the cluster is too small to stay available without one member. The default
-                    depends on the kind, and `quorate plan --drain` shows it.
+                  description: What a node drain does if the cluster is too small to stay available without one member. The
+                    default depends on the kind, and `quorate plan --drain` shows it.
                   type: string
                   enum:
                     - Wait
                     - AllowDowntime
                 durability:
                   description: With "strict", a write is acknowledged only once it is synced on more than one member, as far as
-                    the database can. The condition Durable says what it gives.
+                    the database can. The condition Durable reports the result.
                   type: string
                   enum:
                     - default
@@ -4652,10 +4654,10 @@ spec:
                       properties:
                         does:
                           type: string
-                          description: What Quorate then does.
+                          description: What Quorate does if you accept the loss.
                         loses:
                           type: string
-                          description: What that discards.
+                          description: The data that is discarded if you accept the loss.
                       required:
                         - does
                         - loses
@@ -4804,7 +4806,7 @@ spec:
                       description: The earliest time that a Restore accepts in "at".
                       type: string
                     pitrUntil:
-                      description: The latest such time. Set only while archiving is behind.
+                      description: The latest time that it accepts. Set only while archiving is behind.
                       type: string
                     afterKubernetesLoss:
                       description: What would be left if this Kubernetes cluster were lost, with its PVCs and VolumeSnapshots.
@@ -4817,10 +4819,10 @@ spec:
                           type: string
                           description: Directory of the backup at its destination.
                         writesUntil:
-                          description: Later writes would be lost.
+                          description: Writes after this time would be lost.
                           type: string
                         maxLossSeconds:
-                          description: "Set instead of writesUntil while the archive continues the backup: the RPO."
+                          description: The RPO, in seconds. Set instead of writesUntil while the archive is current.
                           type: integer
                           format: int64
                       required:
@@ -4898,7 +4900,8 @@ spec:
                     required:
                       - name
                 faultTolerance:
-                  description: How many more members may be lost before the cluster is unavailable. Negative if it is.
+                  description: How many more members may be lost before the cluster is unavailable. Negative if it is already
+                    unavailable.
                   type: integer
                   format: int64
                 certificate:
@@ -4940,7 +4943,7 @@ spec:
                           description: When Quorate found the new primary.
                         seconds:
                           type: number
-                          description: Time since Quorate found the old one lost.
+                          description: Seconds from detecting the loss to finding the new primary.
                       required:
                         - from
                         - to
@@ -5215,10 +5218,10 @@ spec:
                       properties:
                         does:
                           type: string
-                          description: What Quorate then does.
+                          description: What Quorate does if you accept the loss.
                         loses:
                           type: string
-                          description: What that discards.
+                          description: The data that is discarded if you accept the loss.
                       required:
                         - does
                         - loses
@@ -5812,8 +5815,8 @@ spec:
                         pattern: ^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
                         description: The namespace.
                       prefix:
-                        description: Its names start with this prefix and one of "_", "-", "." or ":". Whatever has such a name
-                          belongs to it. Defaults to the namespace, with "_" for "-".
+                        description: The tenant owns all names that start with this prefix and one of "_", "-", "." or ":". Defaults
+                          to the namespace, with "_" for "-".
                         type: string
                         maxLength: 40
                       maxUsers:
@@ -5834,7 +5837,7 @@ spec:
                         minimum: 1
                         format: int64
                       allow:
-                        description: "What its resources may ask for beyond their own names: these flags, and these entries of lists."
+                        description: The flags and list entries that the tenant may use for rights beyond its own prefix.
                         type: object
                         properties:
                           superuser:
@@ -5901,7 +5904,7 @@ spec:
                               type: string
                               pattern: ^(\*|[A-Za-z0-9._-]{1,249}\*?)$
                       limits:
-                        description: Each of its Users gets these, unless it asks for less.
+                        description: Limits for each User of the tenant. A User may set lower ones.
                         type: object
                         properties:
                           quotas:
@@ -6186,8 +6189,8 @@ spec:
                       required:
                         - secret
                     incremental:
-                      description: Whether backups share their unchanged data. That is unsafe if the bucket expires or locks objects
-                        by age. By default they do, unless the bucket has such a rule or does not tell.
+                      description: Whether backups share unchanged data. That is unsafe if the bucket expires or locks objects by
+                        age. On by default, unless the bucket has such a rule or its rules cannot be read.
                       type: boolean
                     schedule:
                       description: "Backup schedule in cron format: minute, hour, day, month, weekday. If unset, backups run only
@@ -6653,15 +6656,15 @@ spec:
                   description: While true, the cluster has no pods. Its PVCs, passwords and CA are kept.
                   type: boolean
                 drainPolicy:
-                  description: What a drain does if the cluster is too small to stay available without one member. The default
-                    depends on the kind, and `quorate plan --drain` shows it.
+                  description: What a node drain does if the cluster is too small to stay available without one member. The
+                    default depends on the kind, and `quorate plan --drain` shows it.
                   type: string
                   enum:
                     - Wait
                     - AllowDowntime
                 durability:
                   description: With "strict", a write is acknowledged only once it is synced on more than one member, as far as
-                    the database can. The condition Durable says what it gives.
+                    the database can. The condition Durable reports the result.
                   type: string
                   enum:
                     - default
@@ -6766,10 +6769,10 @@ spec:
                       properties:
                         does:
                           type: string
-                          description: What Quorate then does.
+                          description: What Quorate does if you accept the loss.
                         loses:
                           type: string
-                          description: What that discards.
+                          description: The data that is discarded if you accept the loss.
                       required:
                         - does
                         - loses
@@ -6954,7 +6957,8 @@ spec:
                     required:
                       - name
                 faultTolerance:
-                  description: How many more members may be lost before the cluster is unavailable. Negative if it is.
+                  description: How many more members may be lost before the cluster is unavailable. Negative if it is already
+                    unavailable.
                   type: integer
                   format: int64
                 certificate:
@@ -6996,7 +7000,7 @@ spec:
                           description: When Quorate found the new primary.
                         seconds:
                           type: number
-                          description: Time since Quorate found the old one lost.
+                          description: Seconds from detecting the loss to finding the new primary.
                       required:
                         - from
                         - to
@@ -7079,7 +7083,7 @@ spec:
                       description: The earliest time that a Restore accepts in "at".
                       type: string
                     pitrUntil:
-                      description: The latest such time. Set only while archiving is behind.
+                      description: The latest time that it accepts. Set only while archiving is behind.
                       type: string
                     afterKubernetesLoss:
                       description: What would be left if this Kubernetes cluster were lost, with its PVCs and VolumeSnapshots.
@@ -7092,10 +7096,10 @@ spec:
                           type: string
                           description: Directory of the backup at its destination.
                         writesUntil:
-                          description: Later writes would be lost.
+                          description: Writes after this time would be lost.
                           type: string
                         maxLossSeconds:
-                          description: "Set instead of writesUntil while the archive continues the backup: the RPO."
+                          description: The RPO, in seconds. Set instead of writesUntil while the archive is current.
                           type: integer
                           format: int64
                       required:
@@ -7199,8 +7203,8 @@ spec:
               type: object
               properties:
                 version:
-                  default: 8.0.29
-                  description: MongoDB version, e.g. "8.0.29". The minimum is 4.4.2.
+                  default: 8.0.38
+                  description: MongoDB version, e.g. "8.0.38". The minimum is 4.4.2.
                   type: string
                   pattern: ^(4\.4\.([2-9]|[1-9][0-9]+)|([5-9]|[1-9][0-9]+)\.[0-9]+\.[0-9]+)([-+.][0-9A-Za-z.+-]+)?$
                 featureCompatibilityVersion:
@@ -7372,8 +7376,8 @@ spec:
                         pattern: ^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
                         description: The namespace.
                       prefix:
-                        description: Its names start with this prefix and one of "_", "-", "." or ":". Whatever has such a name
-                          belongs to it. Defaults to the namespace, with "_" for "-".
+                        description: The tenant owns all names that start with this prefix and one of "_", "-", "." or ":". Defaults
+                          to the namespace, with "_" for "-".
                         type: string
                         maxLength: 40
                       maxUsers:
@@ -7396,7 +7400,7 @@ spec:
                         maximum: 10
                         format: int32
                       allow:
-                        description: "What its resources may ask for beyond their own names: these flags, and these entries of lists."
+                        description: The flags and list entries that the tenant may use for rights beyond its own prefix.
                         type: object
                         properties:
                           superuser:
@@ -7628,8 +7632,8 @@ spec:
                       required:
                         - secret
                     incremental:
-                      description: Whether backups share their unchanged data. That is unsafe if the bucket expires or locks objects
-                        by age. By default they do, unless the bucket has such a rule or does not tell.
+                      description: Whether backups share unchanged data. That is unsafe if the bucket expires or locks objects by
+                        age. On by default, unless the bucket has such a rule or its rules cannot be read.
                       type: boolean
                     schedule:
                       description: "Backup schedule in cron format: minute, hour, day, month, weekday. If unset, backups run only
@@ -7780,7 +7784,7 @@ spec:
                         "at".
                       type: boolean
                     type:
-                      description: 'Only for databases that have several, and their pages name the default. A physical backup copies
+                      description: 'Backup type, if the database has several. Its page names the default. A physical backup copies
                         the data files. A logical one is a dump: it restores more slowly, but also into other
                         versions. The type dump is a logical backup without PITR. A snapshot backup keeps the
                         data in CSI VolumeSnapshots, which "encryption" does not cover.'
@@ -8194,15 +8198,15 @@ spec:
                   description: While true, the cluster has no pods. Its PVCs, passwords and CA are kept.
                   type: boolean
                 drainPolicy:
-                  description: What a drain does if the cluster is too small to stay available without one member. The default
-                    depends on the kind, and `quorate plan --drain` shows it.
+                  description: What a node drain does if the cluster is too small to stay available without one member. The
+                    default depends on the kind, and `quorate plan --drain` shows it.
                   type: string
                   enum:
                     - Wait
                     - AllowDowntime
                 durability:
                   description: With "strict", a write is acknowledged only once it is synced on more than one member, as far as
-                    the database can. The condition Durable says what it gives.
+                    the database can. The condition Durable reports the result.
                   type: string
                   enum:
                     - default
@@ -8307,10 +8311,10 @@ spec:
                       properties:
                         does:
                           type: string
-                          description: What Quorate then does.
+                          description: What Quorate does if you accept the loss.
                         loses:
                           type: string
-                          description: What that discards.
+                          description: The data that is discarded if you accept the loss.
                       required:
                         - does
                         - loses
@@ -8495,7 +8499,8 @@ spec:
                     required:
                       - name
                 faultTolerance:
-                  description: How many more members may be lost before the cluster is unavailable. Negative if it is.
+                  description: How many more members may be lost before the cluster is unavailable. Negative if it is already
+                    unavailable.
                   type: integer
                   format: int64
                 certificate:
@@ -8537,7 +8542,7 @@ spec:
                           description: When Quorate found the new primary.
                         seconds:
                           type: number
-                          description: Time since Quorate found the old one lost.
+                          description: Seconds from detecting the loss to finding the new primary.
                       required:
                         - from
                         - to
@@ -8620,7 +8625,7 @@ spec:
                       description: The earliest time that a Restore accepts in "at".
                       type: string
                     pitrUntil:
-                      description: The latest such time. Set only while archiving is behind.
+                      description: The latest time that it accepts. Set only while archiving is behind.
                       type: string
                     afterKubernetesLoss:
                       description: What would be left if this Kubernetes cluster were lost, with its PVCs and VolumeSnapshots.
@@ -8633,10 +8638,10 @@ spec:
                           type: string
                           description: Directory of the backup at its destination.
                         writesUntil:
-                          description: Later writes would be lost.
+                          description: Writes after this time would be lost.
                           type: string
                         maxLossSeconds:
-                          description: "Set instead of writesUntil while the archive continues the backup: the RPO."
+                          description: The RPO, in seconds. Set instead of writesUntil while the archive is current.
                           type: integer
                           format: int64
                       required:
@@ -8879,10 +8884,10 @@ spec:
                       properties:
                         does:
                           type: string
-                          description: What Quorate then does.
+                          description: What Quorate does if you accept the loss.
                         loses:
                           type: string
-                          description: What that discards.
+                          description: The data that is discarded if you accept the loss.
                       required:
                         - does
                         - loses
@@ -9120,10 +9125,10 @@ spec:
                       properties:
                         does:
                           type: string
-                          description: What Quorate then does.
+                          description: What Quorate does if you accept the loss.
                         loses:
                           type: string
-                          description: What that discards.
+                          description: The data that is discarded if you accept the loss.
                       required:
                         - does
                         - loses
@@ -9313,12 +9318,12 @@ spec:
                     - name
                 innodbOnly:
                   description: Refuses to create MyISAM, ARCHIVE and BLACKHOLE tables, also temporary ones. Group Replication
-                    takes no write to them.
+                    rejects writes to them.
                   type: boolean
                 convertToInnodb:
                   description: Creates an InnoDB table, with a warning, where a statement asks for MyISAM, ARCHIVE or BLACKHOLE.
-                    It takes NO_ENGINE_SUBSTITUTION out of the default sql_mode. Group Replication takes no
-                    write to those other tables.
+                    It takes NO_ENGINE_SUBSTITUTION out of the default sql_mode. Group Replication rejects
+                    writes to non-InnoDB tables.
                   type: boolean
                 sslSecret:
                   description: "Secret with the TLS certificate of all members: ca.crt, tls.crt and tls.key. Unlike tls, it
@@ -9453,13 +9458,13 @@ spec:
                         description: Lets it read the statistics and the sessions of the whole cluster.
                         type: boolean
                       connectionLimit:
-                        description: Its most connections to each member.
+                        description: Maximum connections of the user to each member.
                         type: integer
                         minimum: 1
                         maximum: 100000
                         format: int32
                       memberOf:
-                        description: Users and roles whose rights it has too.
+                        description: Users and roles whose rights this user also has.
                         maxItems: 50
                         type: array
                         items:
@@ -9478,8 +9483,8 @@ spec:
                               type: string
                               description: As in GRANT, e.g. ALL, RELOAD or CREATE VIEW.
                             database:
-                              description: It need not exist. "test_*" matches all names that start with "test_". Without it, the privilege
-                                is global.
+                              description: The database, which need not exist. "test_*" matches all names that start with "test_". Without
+                                it, the privilege is global.
                               type: string
                               pattern: ^[\w-]{1,63}\*?$
                           required:
@@ -9505,8 +9510,8 @@ spec:
                         pattern: ^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
                         description: The namespace.
                       prefix:
-                        description: Its names start with this prefix and one of "_", "-", "." or ":". Whatever has such a name
-                          belongs to it. Defaults to the namespace, with "_" for "-".
+                        description: The tenant owns all names that start with this prefix and one of "_", "-", "." or ":". Defaults
+                          to the namespace, with "_" for "-".
                         type: string
                         maxLength: 40
                       maxUsers:
@@ -9529,7 +9534,7 @@ spec:
                         maximum: 10
                         format: int32
                       allow:
-                        description: "What its resources may ask for beyond their own names: these flags, and these entries of lists."
+                        description: The flags and list entries that the tenant may use for rights beyond its own prefix.
                         type: object
                         properties:
                           superuser:
@@ -9542,7 +9547,7 @@ spec:
                             description: Lets it read the statistics and the sessions of the whole cluster.
                             type: boolean
                           memberOf:
-                            description: Users and roles whose rights it has too.
+                            description: Users and roles whose rights this user also has.
                             maxItems: 50
                             type: array
                             items:
@@ -9558,18 +9563,18 @@ spec:
                                   type: string
                                   description: As in GRANT, e.g. ALL, RELOAD or CREATE VIEW.
                                 database:
-                                  description: It need not exist. "test_*" matches all names that start with "test_". Without it, the privilege
-                                    is global.
+                                  description: The database, which need not exist. "test_*" matches all names that start with "test_". Without
+                                    it, the privilege is global.
                                   type: string
                                   pattern: ^[\w-]{1,63}\*?$
                               required:
                                 - privilege
                       limits:
-                        description: Each of its Users gets these, unless it asks for less.
+                        description: Limits for each User of the tenant. A User may set lower ones.
                         type: object
                         properties:
                           connectionLimit:
-                            description: Its most connections to each member.
+                            description: Maximum connections of the user to each member.
                             type: integer
                             minimum: 1
                             maximum: 100000
@@ -9809,7 +9814,7 @@ spec:
                       required:
                         - to
                         - cluster
-                      description: The source's backups and archived log, for a standby without a route to it.
+                      description: The source's backups and archived log, for a standby that cannot connect to the source.
                     username:
                       description: The user, in place of the entry of the Secret.
                       type: string
@@ -10008,8 +10013,8 @@ spec:
                       required:
                         - secret
                     incremental:
-                      description: Whether backups share their unchanged data. That is unsafe if the bucket expires or locks objects
-                        by age. By default they do, unless the bucket has such a rule or does not tell.
+                      description: Whether backups share unchanged data. That is unsafe if the bucket expires or locks objects by
+                        age. On by default, unless the bucket has such a rule or its rules cannot be read.
                       type: boolean
                     schedule:
                       description: "Backup schedule in cron format: minute, hour, day, month, weekday. If unset, backups run only
@@ -10160,7 +10165,7 @@ spec:
                         "at".
                       type: boolean
                     type:
-                      description: 'Only for databases that have several, and their pages name the default. A physical backup copies
+                      description: 'Backup type, if the database has several. Its page names the default. A physical backup copies
                         the data files. A logical one is a dump: it restores more slowly, but also into other
                         versions. The type dump is a logical backup without PITR. A snapshot backup keeps the
                         data in CSI VolumeSnapshots, which "encryption" does not cover.'
@@ -10516,15 +10521,15 @@ spec:
                   description: While true, the cluster has no pods. Its PVCs, passwords and CA are kept.
                   type: boolean
                 drainPolicy:
-                  description: What a drain does if the cluster is too small to stay available without one member. The default
-                    depends on the kind, and `quorate plan --drain` shows it.
+                  description: What a node drain does if the cluster is too small to stay available without one member. The
+                    default depends on the kind, and `quorate plan --drain` shows it.
                   type: string
                   enum:
                     - Wait
                     - AllowDowntime
                 durability:
                   description: With "strict", a write is acknowledged only once it is synced on more than one member, as far as
-                    the database can. The condition Durable says what it gives.
+                    the database can. The condition Durable reports the result.
                   type: string
                   enum:
                     - default
@@ -10630,10 +10635,10 @@ spec:
                       properties:
                         does:
                           type: string
-                          description: What Quorate then does.
+                          description: What Quorate does if you accept the loss.
                         loses:
                           type: string
-                          description: What that discards.
+                          description: The data that is discarded if you accept the loss.
                       required:
                         - does
                         - loses
@@ -10818,7 +10823,8 @@ spec:
                     required:
                       - name
                 faultTolerance:
-                  description: How many more members may be lost before the cluster is unavailable. Negative if it is.
+                  description: How many more members may be lost before the cluster is unavailable. Negative if it is already
+                    unavailable.
                   type: integer
                   format: int64
                 certificate:
@@ -10860,7 +10866,7 @@ spec:
                           description: When Quorate found the new primary.
                         seconds:
                           type: number
-                          description: Time since Quorate found the old one lost.
+                          description: Seconds from detecting the loss to finding the new primary.
                       required:
                         - from
                         - to
@@ -10943,7 +10949,7 @@ spec:
                       description: The earliest time that a Restore accepts in "at".
                       type: string
                     pitrUntil:
-                      description: The latest such time. Set only while archiving is behind.
+                      description: The latest time that it accepts. Set only while archiving is behind.
                       type: string
                     afterKubernetesLoss:
                       description: What would be left if this Kubernetes cluster were lost, with its PVCs and VolumeSnapshots.
@@ -10956,10 +10962,10 @@ spec:
                           type: string
                           description: Directory of the backup at its destination.
                         writesUntil:
-                          description: Later writes would be lost.
+                          description: Writes after this time would be lost.
                           type: string
                         maxLossSeconds:
-                          description: "Set instead of writesUntil while the archive continues the backup: the RPO."
+                          description: The RPO, in seconds. Set instead of writesUntil while the archive is current.
                           type: integer
                           format: int64
                       required:
@@ -11151,10 +11157,10 @@ spec:
                       properties:
                         does:
                           type: string
-                          description: What Quorate then does.
+                          description: What Quorate does if you accept the loss.
                         loses:
                           type: string
-                          description: What that discards.
+                          description: The data that is discarded if you accept the loss.
                       required:
                         - does
                         - loses
@@ -11236,8 +11242,8 @@ spec:
               type: object
               properties:
                 version:
-                  default: 2.14.5
-                  description: NATS version, e.g. "2.14.5".
+                  default: 2.14.10
+                  description: NATS version, e.g. "2.14.10".
                   type: string
                   pattern: ^[0-9]+\.[0-9]+\.[0-9]+$
                 image:
@@ -11468,8 +11474,8 @@ spec:
                       required:
                         - secret
                     incremental:
-                      description: Whether backups share their unchanged data. That is unsafe if the bucket expires or locks objects
-                        by age. By default they do, unless the bucket has such a rule or does not tell.
+                      description: Whether backups share unchanged data. That is unsafe if the bucket expires or locks objects by
+                        age. On by default, unless the bucket has such a rule or its rules cannot be read.
                       type: boolean
                     schedule:
                       description: "Backup schedule in cron format: minute, hour, day, month, weekday. If unset, backups run only
@@ -11940,15 +11946,15 @@ spec:
                   description: While true, the cluster has no pods. Its PVCs, passwords and CA are kept.
                   type: boolean
                 drainPolicy:
-                  description: What a drain does if the cluster is too small to stay available without one member. The default
-                    depends on the kind, and `quorate plan --drain` shows it.
+                  description: What a node drain does if the cluster is too small to stay available without one member. The
+                    default depends on the kind, and `quorate plan --drain` shows it.
                   type: string
                   enum:
                     - Wait
                     - AllowDowntime
                 durability:
                   description: With "strict", a write is acknowledged only once it is synced on more than one member, as far as
-                    the database can. The condition Durable says what it gives.
+                    the database can. The condition Durable reports the result.
                   type: string
                   enum:
                     - default
@@ -12053,10 +12059,10 @@ spec:
                       properties:
                         does:
                           type: string
-                          description: What Quorate then does.
+                          description: What Quorate does if you accept the loss.
                         loses:
                           type: string
-                          description: What that discards.
+                          description: The data that is discarded if you accept the loss.
                       required:
                         - does
                         - loses
@@ -12241,7 +12247,8 @@ spec:
                     required:
                       - name
                 faultTolerance:
-                  description: How many more members may be lost before the cluster is unavailable. Negative if it is.
+                  description: How many more members may be lost before the cluster is unavailable. Negative if it is already
+                    unavailable.
                   type: integer
                   format: int64
                 certificate:
@@ -12283,7 +12290,7 @@ spec:
                           description: When Quorate found the new primary.
                         seconds:
                           type: number
-                          description: Time since Quorate found the old one lost.
+                          description: Seconds from detecting the loss to finding the new primary.
                       required:
                         - from
                         - to
@@ -12366,7 +12373,7 @@ spec:
                       description: The earliest time that a Restore accepts in "at".
                       type: string
                     pitrUntil:
-                      description: The latest such time. Set only while archiving is behind.
+                      description: The latest time that it accepts. Set only while archiving is behind.
                       type: string
                     afterKubernetesLoss:
                       description: What would be left if this Kubernetes cluster were lost, with its PVCs and VolumeSnapshots.
@@ -12379,10 +12386,10 @@ spec:
                           type: string
                           description: Directory of the backup at its destination.
                         writesUntil:
-                          description: Later writes would be lost.
+                          description: Writes after this time would be lost.
                           type: string
                         maxLossSeconds:
-                          description: "Set instead of writesUntil while the archive continues the backup: the RPO."
+                          description: The RPO, in seconds. Set instead of writesUntil while the archive is current.
                           type: integer
                           format: int64
                       required:
@@ -12663,13 +12670,13 @@ spec:
                         description: Lets it read the statistics and the sessions of the whole cluster.
                         type: boolean
                       connectionLimit:
-                        description: Its most connections to each member.
+                        description: Maximum connections of the user to each member.
                         type: integer
                         minimum: 1
                         maximum: 100000
                         format: int32
                       memberOf:
-                        description: Users and roles whose rights it has too.
+                        description: Users and roles whose rights this user also has.
                         maxItems: 50
                         type: array
                         items:
@@ -12712,8 +12719,8 @@ spec:
                         pattern: ^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
                         description: The namespace.
                       prefix:
-                        description: Its names start with this prefix and one of "_", "-", "." or ":". Whatever has such a name
-                          belongs to it. Defaults to the namespace, with "_" for "-".
+                        description: The tenant owns all names that start with this prefix and one of "_", "-", "." or ":". Defaults
+                          to the namespace, with "_" for "-".
                         type: string
                         maxLength: 40
                       maxUsers:
@@ -12736,7 +12743,7 @@ spec:
                         maximum: 10
                         format: int32
                       allow:
-                        description: "What its resources may ask for beyond their own names: these flags, and these entries of lists."
+                        description: The flags and list entries that the tenant may use for rights beyond its own prefix.
                         type: object
                         properties:
                           superuser:
@@ -12752,7 +12759,7 @@ spec:
                             description: Lets it read the statistics and the sessions of the whole cluster.
                             type: boolean
                           memberOf:
-                            description: Users and roles whose rights it has too.
+                            description: Users and roles whose rights this user also has.
                             maxItems: 50
                             type: array
                             items:
@@ -12771,11 +12778,11 @@ spec:
                               type: string
                               pattern: ^[a-z0-9][a-z0-9_-]{0,62}$
                       limits:
-                        description: Each of its Users gets these, unless it asks for less.
+                        description: Limits for each User of the tenant. A User may set lower ones.
                         type: object
                         properties:
                           connectionLimit:
-                            description: Its most connections to each member.
+                            description: Maximum connections of the user to each member.
                             type: integer
                             minimum: 1
                             maximum: 100000
@@ -13136,8 +13143,8 @@ spec:
                       required:
                         - secret
                     incremental:
-                      description: Whether backups share their unchanged data. That is unsafe if the bucket expires or locks objects
-                        by age. By default they do, unless the bucket has such a rule or does not tell.
+                      description: Whether backups share unchanged data. That is unsafe if the bucket expires or locks objects by
+                        age. On by default, unless the bucket has such a rule or its rules cannot be read.
                       type: boolean
                     schedule:
                       description: "Backup schedule in cron format: minute, hour, day, month, weekday. If unset, backups run only
@@ -13288,7 +13295,7 @@ spec:
                         "at".
                       type: boolean
                     type:
-                      description: 'Only for databases that have several, and their pages name the default. A physical backup copies
+                      description: 'Backup type, if the database has several. Its page names the default. A physical backup copies
                         the data files. A logical one is a dump: it restores more slowly, but also into other
                         versions. The type dump is a logical backup without PITR. A snapshot backup keeps the
                         data in CSI VolumeSnapshots, which "encryption" does not cover.'
@@ -13478,7 +13485,7 @@ spec:
                       required:
                         - to
                         - cluster
-                      description: The source's backups and archived log, for a standby without a route to it.
+                      description: The source's backups and archived log, for a standby that cannot connect to the source.
                     username:
                       description: The user, in place of the entry of the Secret.
                       type: string
@@ -13873,15 +13880,15 @@ spec:
                   description: While true, the cluster has no pods. Its PVCs, passwords and CA are kept.
                   type: boolean
                 drainPolicy:
-                  description: What a drain does if the cluster is too small to stay available without one member. The default
-                    depends on the kind, and `quorate plan --drain` shows it.
+                  description: What a node drain does if the cluster is too small to stay available without one member. The
+                    default depends on the kind, and `quorate plan --drain` shows it.
                   type: string
                   enum:
                     - Wait
                     - AllowDowntime
                 durability:
                   description: With "strict", a write is acknowledged only once it is synced on more than one member, as far as
-                    the database can. The condition Durable says what it gives.
+                    the database can. The condition Durable reports the result.
                   type: string
                   enum:
                     - default
@@ -13986,10 +13993,10 @@ spec:
                       properties:
                         does:
                           type: string
-                          description: What Quorate then does.
+                          description: What Quorate does if you accept the loss.
                         loses:
                           type: string
-                          description: What that discards.
+                          description: The data that is discarded if you accept the loss.
                       required:
                         - does
                         - loses
@@ -14174,7 +14181,8 @@ spec:
                     required:
                       - name
                 faultTolerance:
-                  description: How many more members may be lost before the cluster is unavailable. Negative if it is.
+                  description: How many more members may be lost before the cluster is unavailable. Negative if it is already
+                    unavailable.
                   type: integer
                   format: int64
                 certificate:
@@ -14216,7 +14224,7 @@ spec:
                           description: When Quorate found the new primary.
                         seconds:
                           type: number
-                          description: Time since Quorate found the old one lost.
+                          description: Seconds from detecting the loss to finding the new primary.
                       required:
                         - from
                         - to
@@ -14299,7 +14307,7 @@ spec:
                       description: The earliest time that a Restore accepts in "at".
                       type: string
                     pitrUntil:
-                      description: The latest such time. Set only while archiving is behind.
+                      description: The latest time that it accepts. Set only while archiving is behind.
                       type: string
                     afterKubernetesLoss:
                       description: What would be left if this Kubernetes cluster were lost, with its PVCs and VolumeSnapshots.
@@ -14312,10 +14320,10 @@ spec:
                           type: string
                           description: Directory of the backup at its destination.
                         writesUntil:
-                          description: Later writes would be lost.
+                          description: Writes after this time would be lost.
                           type: string
                         maxLossSeconds:
-                          description: "Set instead of writesUntil while the archive continues the backup: the RPO."
+                          description: The RPO, in seconds. Set instead of writesUntil while the archive is current.
                           type: integer
                           format: int64
                       required:
@@ -14510,10 +14518,10 @@ spec:
                       properties:
                         does:
                           type: string
-                          description: What Quorate then does.
+                          description: What Quorate does if you accept the loss.
                         loses:
                           type: string
-                          description: What that discards.
+                          description: The data that is discarded if you accept the loss.
                       required:
                         - does
                         - loses
@@ -14595,8 +14603,8 @@ spec:
               type: object
               properties:
                 version:
-                  default: 8.2.9
-                  description: Redis version, e.g. "8.2.9".
+                  default: 8.2.11
+                  description: Redis version, e.g. "8.2.11".
                   type: string
                   pattern: ^[0-9]+\.[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$
                 image:
@@ -14633,7 +14641,7 @@ spec:
                       type: string
                       pattern: ^[\w.:@/-]{1,100}$
                     password:
-                      description: Requires clients to log in to Sentinel. Without it, they need no login, and any is accepted.
+                      description: Requires clients to log in to Sentinel. If unset, no login is needed, and any login is accepted.
                       type: object
                       properties:
                         secret:
@@ -14709,8 +14717,8 @@ spec:
                         pattern: ^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
                         description: The namespace.
                       prefix:
-                        description: Its names start with this prefix and one of "_", "-", "." or ":". Whatever has such a name
-                          belongs to it. Defaults to the namespace, with "_" for "-".
+                        description: The tenant owns all names that start with this prefix and one of "_", "-", "." or ":". Defaults
+                          to the namespace, with "_" for "-".
                         type: string
                         maxLength: 40
                       maxUsers:
@@ -14720,7 +14728,7 @@ spec:
                         maximum: 250
                         format: int32
                       allow:
-                        description: "What its resources may ask for beyond their own names: these flags, and these entries of lists."
+                        description: The flags and list entries that the tenant may use for rights beyond its own prefix.
                         type: object
                         properties:
                           keys:
@@ -14973,8 +14981,8 @@ spec:
                       required:
                         - secret
                     incremental:
-                      description: Whether backups share their unchanged data. That is unsafe if the bucket expires or locks objects
-                        by age. By default they do, unless the bucket has such a rule or does not tell.
+                      description: Whether backups share unchanged data. That is unsafe if the bucket expires or locks objects by
+                        age. On by default, unless the bucket has such a rule or its rules cannot be read.
                       type: boolean
                     schedule:
                       description: "Backup schedule in cron format: minute, hour, day, month, weekday. If unset, backups run only
@@ -15520,15 +15528,15 @@ spec:
                   description: While true, the cluster has no pods. Its PVCs, passwords and CA are kept.
                   type: boolean
                 drainPolicy:
-                  description: What a drain does if the cluster is too small to stay available without one member. The default
-                    depends on the kind, and `quorate plan --drain` shows it.
+                  description: What a node drain does if the cluster is too small to stay available without one member. The
+                    default depends on the kind, and `quorate plan --drain` shows it.
                   type: string
                   enum:
                     - Wait
                     - AllowDowntime
                 durability:
                   description: With "strict", a write is acknowledged only once it is synced on more than one member, as far as
-                    the database can. The condition Durable says what it gives.
+                    the database can. The condition Durable reports the result.
                   type: string
                   enum:
                     - default
@@ -15633,10 +15641,10 @@ spec:
                       properties:
                         does:
                           type: string
-                          description: What Quorate then does.
+                          description: What Quorate does if you accept the loss.
                         loses:
                           type: string
-                          description: What that discards.
+                          description: The data that is discarded if you accept the loss.
                       required:
                         - does
                         - loses
@@ -15821,7 +15829,8 @@ spec:
                     required:
                       - name
                 faultTolerance:
-                  description: How many more members may be lost before the cluster is unavailable. Negative if it is.
+                  description: How many more members may be lost before the cluster is unavailable. Negative if it is already
+                    unavailable.
                   type: integer
                   format: int64
                 certificate:
@@ -15863,7 +15872,7 @@ spec:
                           description: When Quorate found the new primary.
                         seconds:
                           type: number
-                          description: Time since Quorate found the old one lost.
+                          description: Seconds from detecting the loss to finding the new primary.
                       required:
                         - from
                         - to
@@ -15946,7 +15955,7 @@ spec:
                       description: The earliest time that a Restore accepts in "at".
                       type: string
                     pitrUntil:
-                      description: The latest such time. Set only while archiving is behind.
+                      description: The latest time that it accepts. Set only while archiving is behind.
                       type: string
                     afterKubernetesLoss:
                       description: What would be left if this Kubernetes cluster were lost, with its PVCs and VolumeSnapshots.
@@ -15959,10 +15968,10 @@ spec:
                           type: string
                           description: Directory of the backup at its destination.
                         writesUntil:
-                          description: Later writes would be lost.
+                          description: Writes after this time would be lost.
                           type: string
                         maxLossSeconds:
-                          description: "Set instead of writesUntil while the archive continues the backup: the RPO."
+                          description: The RPO, in seconds. Set instead of writesUntil while the archive is current.
                           type: integer
                           format: int64
                       required:
@@ -16241,8 +16250,8 @@ spec:
                       minLength: 1
                       description: Name of the target cluster.
                     namespace:
-                      description: Namespace of the cluster, if it is another team's. That needs "database" or "listDrops", "of",
-                        and maxRestores in the cluster's spec.tenants.
+                      description: Namespace of the cluster, if it is not that of this Restore. That requires "of", either
+                        "database" or "listDrops", and maxRestores in the cluster's spec.tenants.
                       type: string
                       pattern: ^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
                     replace:
@@ -16398,10 +16407,10 @@ spec:
                       properties:
                         does:
                           type: string
-                          description: What Quorate then does.
+                          description: What Quorate does if you accept the loss.
                         loses:
                           type: string
-                          description: What that discards.
+                          description: The data that is discarded if you accept the loss.
                       required:
                         - does
                         - loses
@@ -16660,10 +16669,10 @@ spec:
                       properties:
                         does:
                           type: string
-                          description: What Quorate then does.
+                          description: What Quorate does if you accept the loss.
                         loses:
                           type: string
-                          description: What that discards.
+                          description: The data that is discarded if you accept the loss.
                       required:
                         - does
                         - loses
@@ -16828,7 +16837,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "Ready: the cluster has it as specified."
+                        description: "Ready: the resource is applied in the cluster as specified."
                       status:
                         type: string
                         enum:
@@ -16863,7 +16872,7 @@ spec:
                   description: The name in the database.
                   type: string
                 allowedRights:
-                  description: The rights that a User has by the allow of its tenant, or by another namespace's sharedWith.
+                  description: The rights that a User gets from "allow" in spec.tenants, or from another namespace's sharedWith.
                   type: array
                   items:
                     type: string
@@ -17043,10 +17052,10 @@ spec:
                       properties:
                         does:
                           type: string
-                          description: What Quorate then does.
+                          description: What Quorate does if you accept the loss.
                         loses:
                           type: string
-                          description: What that discards.
+                          description: The data that is discarded if you accept the loss.
                       required:
                         - does
                         - loses
@@ -17245,13 +17254,13 @@ spec:
                   description: Lets it read the statistics and the sessions of the whole cluster.
                   type: boolean
                 connectionLimit:
-                  description: Its most connections to each member.
+                  description: Maximum connections of the user to each member.
                   type: integer
                   minimum: 1
                   maximum: 100000
                   format: int32
                 memberOf:
-                  description: Users and roles whose rights it has too.
+                  description: Users and roles whose rights this user also has.
                   maxItems: 50
                   type: array
                   items:
@@ -17299,8 +17308,8 @@ spec:
                         description: As in GRANT, e.g. ALL, RELOAD or CREATE VIEW.
                         maxLength: 2048
                       database:
-                        description: It need not exist. "test_*" matches all names that start with "test_". Without it, the privilege
-                          is global.
+                        description: The database, which need not exist. "test_*" matches all names that start with "test_". Without
+                          it, the privilege is global.
                         type: string
                         pattern: ^[\w-]{1,63}\*?$
                         maxLength: 2048
@@ -17481,7 +17490,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "Ready: the cluster has it as specified."
+                        description: "Ready: the resource is applied in the cluster as specified."
                       status:
                         type: string
                         enum:
@@ -17516,7 +17525,7 @@ spec:
                   description: The name in the database.
                   type: string
                 allowedRights:
-                  description: The rights that a User has by the allow of its tenant, or by another namespace's sharedWith.
+                  description: The rights that a User gets from "allow" in spec.tenants, or from another namespace's sharedWith.
                   type: array
                   items:
                     type: string
@@ -17844,8 +17853,8 @@ spec:
                       required:
                         - secret
                     incremental:
-                      description: Whether backups share their unchanged data. That is unsafe if the bucket expires or locks objects
-                        by age. By default they do, unless the bucket has such a rule or does not tell.
+                      description: Whether backups share unchanged data. That is unsafe if the bucket expires or locks objects by
+                        age. On by default, unless the bucket has such a rule or its rules cannot be read.
                       type: boolean
                     schedule:
                       description: "Backup schedule in cron format: minute, hour, day, month, weekday. If unset, backups run only
@@ -18334,15 +18343,15 @@ spec:
                   description: While true, the cluster has no pods. Its PVCs, passwords and CA are kept.
                   type: boolean
                 drainPolicy:
-                  description: What a drain does if the cluster is too small to stay available without one member. The default
-                    depends on the kind, and `quorate plan --drain` shows it.
+                  description: What a node drain does if the cluster is too small to stay available without one member. The
+                    default depends on the kind, and `quorate plan --drain` shows it.
                   type: string
                   enum:
                     - Wait
                     - AllowDowntime
                 durability:
                   description: With "strict", a write is acknowledged only once it is synced on more than one member, as far as
-                    the database can. The condition Durable says what it gives.
+                    the database can. The condition Durable reports the result.
                   type: string
                   enum:
                     - default
@@ -18447,10 +18456,10 @@ spec:
                       properties:
                         does:
                           type: string
-                          description: What Quorate then does.
+                          description: What Quorate does if you accept the loss.
                         loses:
                           type: string
-                          description: What that discards.
+                          description: The data that is discarded if you accept the loss.
                       required:
                         - does
                         - loses
@@ -18635,7 +18644,8 @@ spec:
                     required:
                       - name
                 faultTolerance:
-                  description: How many more members may be lost before the cluster is unavailable. Negative if it is.
+                  description: How many more members may be lost before the cluster is unavailable. Negative if it is already
+                    unavailable.
                   type: integer
                   format: int64
                 certificate:
@@ -18677,7 +18687,7 @@ spec:
                           description: When Quorate found the new primary.
                         seconds:
                           type: number
-                          description: Time since Quorate found the old one lost.
+                          description: Seconds from detecting the loss to finding the new primary.
                       required:
                         - from
                         - to
@@ -18760,7 +18770,7 @@ spec:
                       description: The earliest time that a Restore accepts in "at".
                       type: string
                     pitrUntil:
-                      description: The latest such time. Set only while archiving is behind.
+                      description: The latest time that it accepts. Set only while archiving is behind.
                       type: string
                     afterKubernetesLoss:
                       description: What would be left if this Kubernetes cluster were lost, with its PVCs and VolumeSnapshots.
@@ -18773,10 +18783,10 @@ spec:
                           type: string
                           description: Directory of the backup at its destination.
                         writesUntil:
-                          description: Later writes would be lost.
+                          description: Writes after this time would be lost.
                           type: string
                         maxLossSeconds:
-                          description: "Set instead of writesUntil while the archive continues the backup: the RPO."
+                          description: The RPO, in seconds. Set instead of writesUntil while the archive is current.
                           type: integer
                           format: int64
                       required:
@@ -19403,7 +19413,7 @@ spec:
               drop: [ALL]
           terminationMessagePolicy: FallbackToLogsOnError
         - name: nats
-          image: "docker.io/library/nats:2.14.5-alpine"
+          image: "docker.io/library/nats:2.14.10-alpine"
           imagePullPolicy: IfNotPresent
           command:
             - sh
@@ -19470,7 +19480,7 @@ spec:
               mountPath: /var/run/secrets/kubernetes.io/serviceaccount
               readOnly: true
         - name: redis
-          image: "docker.io/library/redis:7.2.16-alpine"
+          image: "docker.io/library/redis:7.2.17-alpine"
           imagePullPolicy: IfNotPresent
           command:
             - redis-server
@@ -19608,7 +19618,7 @@ spec:
       initContainers:
         # Some volumes ignore fsGroup and are owned by root.
         - name: chown
-          image: "docker.io/library/nats:2.14.5-alpine"
+          image: "docker.io/library/nats:2.14.10-alpine"
           imagePullPolicy: IfNotPresent
           # An NFS server may refuse chown. A world-writable volume works without it.
           command: [sh, -c, "chown 65532:65532 /data || true"]
@@ -19717,7 +19727,7 @@ spec:
               drop: [ALL]
           terminationMessagePolicy: FallbackToLogsOnError
         - name: nats
-          image: "docker.io/library/nats:2.14.5-alpine"
+          image: "docker.io/library/nats:2.14.10-alpine"
           imagePullPolicy: IfNotPresent
           command:
             - sh
@@ -19784,7 +19794,7 @@ spec:
               mountPath: /var/run/secrets/kubernetes.io/serviceaccount
               readOnly: true
         - name: redis
-          image: "docker.io/library/redis:7.2.16-alpine"
+          image: "docker.io/library/redis:7.2.17-alpine"
           imagePullPolicy: IfNotPresent
           command:
             - redis-server

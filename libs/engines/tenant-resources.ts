@@ -50,7 +50,9 @@ const kinds = [
       .string()
       .min(1)
       .max(63)
-      .describe('The name in the database of a User in this namespace. It gets all privileges.'),
+      .describe(
+        'The owner, which gets all privileges: a User in this namespace, by its name in the database.',
+      ),
     ...databaseFields.shape,
     ...setupFields('this database'),
     initSql: initSql.describe(

@@ -3,26 +3,28 @@ import type { Versions } from '../members/spec/version-support.ts';
 /**
  * The releases of every database. The defaults of the CRDs, the planners' upgrade rules, the condition `VersionSupported` and
  * docs/reference/versions.md follow from this file. Ends of life are those that endoflife.date listed in August 2026.
+ * `npm run release:versions` says which defaults have a newer patch, and which series are missing.
  */
 export const versions = {
   etcd: {
     product: 'etcd',
-    default: '3.6.14',
-    upgrades: 'One minor version at a time. No downgrade once all members run the new one.',
+    default: '3.6.17',
+    upgrades:
+      'Upgrade one minor version at a time. You cannot downgrade once all members run the new version.',
     series: [
       { name: '3.4', endOfLife: '2026-06-01', upgradesFrom: '3.3.0', tested: ['3.4.23'] },
       { name: '3.5', endOfLife: '2027-07-31', upgradesFrom: '3.4.0', tested: ['3.5.16'] },
       // Earlier patches of 3.5 leave removed members and promoted learners wrong in the store that 3.6 reads (etcd blog, 2025).
-      { name: '3.6', upgradesFrom: '3.5.26', tested: ['3.6.14'] },
+      { name: '3.6', upgradesFrom: '3.5.26', tested: ['3.6.17'] },
       // etcd documentation, "Upgrade etcd from v3.6 to v3.7".
       { name: '3.7', upgradesFrom: '3.6.11' },
     ],
   },
   redis: {
     product: 'Redis',
-    default: '8.2.9',
+    default: '8.2.11',
     upgrades:
-      'To any later version. No downgrade to an earlier minor version once a primary runs the new one.',
+      'You can upgrade to any later version. You cannot downgrade to an earlier minor version once a primary runs the new version.',
     series: [
       { name: '7.0', endOfLife: '2024-07-29', tested: ['7.0.15'] },
       { name: '7.2' },
@@ -37,7 +39,8 @@ export const versions = {
   },
   valkey: {
     product: 'Valkey',
-    upgrades: 'As Redis. It is a Redis resource with `image: docker.io/valkey/valkey` and a `version`.',
+    upgrades:
+      'The upgrade rules are those of Redis. To run Valkey, create a Redis resource with `image: docker.io/valkey/valkey` and a `version`.',
     series: [
       { name: '7.2' },
       { name: '8.0' },
@@ -50,7 +53,7 @@ export const versions = {
     product: 'PostgreSQL',
     default: '17.12',
     upgrades:
-      'To any later major version, by logical replication or pg_upgrade. Minor versions in both directions.',
+      'You can upgrade to any later major version, by logical replication or pg_upgrade. You can change the minor version in both directions.',
     series: [
       { name: '13', endOfLife: '2025-11-13' },
       { name: '14', endOfLife: '2026-11-12' },
@@ -63,7 +66,7 @@ export const versions = {
   mysql: {
     product: 'MySQL',
     default: '8.4.11',
-    upgrades: 'To any later version, but never past an LTS series. No downgrade.',
+    upgrades: 'You can upgrade to any later version, but cannot skip an LTS series. You cannot downgrade.',
     series: [
       { name: '8.4', isLts: true, tested: ['8.4.2'] },
       ...['9.0', '9.1', '9.2', '9.3', '9.4', '9.5'].map((name) => ({ name, endOfLife: true as const })),
@@ -73,8 +76,9 @@ export const versions = {
   },
   mongodb: {
     product: 'MongoDB',
-    default: '8.0.29',
-    upgrades: 'One major version at a time. A downgrade needs `featureCompatibilityVersion` first.',
+    default: '8.0.38',
+    upgrades:
+      'Upgrade one major version at a time. To downgrade, first set `featureCompatibilityVersion` to the earlier version.',
     series: [
       { name: '4.4', endOfLife: true, upgradesFrom: '4.2.0', tested: ['4.4.2'] },
       { name: '5.0', endOfLife: true, upgradesFrom: '4.4.0', tested: ['5.0.3'] },
@@ -84,6 +88,7 @@ export const versions = {
       { name: '8.1', endOfLife: true, upgradesFrom: '8.0.0' },
       { name: '8.2', endOfLife: true, upgradesFrom: '8.0.0' },
       { name: '8.3', upgradesFrom: '8.0.0' },
+      { name: '9.0', upgradesFrom: '8.0.0' },
     ],
   },
   zookeeper: {
@@ -98,7 +103,8 @@ export const versions = {
   kafka: {
     product: 'Kafka',
     default: '4.4.0',
-    upgrades: 'To any later version. A downgrade is possible until `featuresAfter` has passed.',
+    upgrades:
+      'You can upgrade to any later version. A downgrade is possible until `featuresAfter` has passed.',
     series: [
       { name: '3.9', tested: ['3.9.2'] },
       ...['4.0', '4.1', '4.2', '4.3'].map((name) => ({ name })),
@@ -116,14 +122,15 @@ export const versions = {
   },
   nats: {
     product: 'NATS',
-    default: '2.14.5',
+    default: '2.14.10',
     upgrades: 'Quorate refuses no change of version.',
     series: [
       { name: '2.9', endOfLife: true, tested: ['2.9.10'] },
       { name: '2.10', endOfLife: true, tested: ['2.10.27'] },
       { name: '2.11', endOfLife: true },
       { name: '2.12' },
-      { name: '2.14', tested: ['2.14.5'] },
+      { name: '2.14', tested: ['2.14.10'] },
+      { name: '2.15' },
     ],
   },
 } satisfies Record<string, Versions>;

@@ -34,7 +34,7 @@ export const catalogue = {
   NODE_UNSUPPORTED: entry(
     false,
     'the node agent cannot reset connections on this node',
-    'It needs a kernel with CONFIG_INET_DIAG_DESTROY, the capabilities SYS_ADMIN and NET_ADMIN, and the right nodeAgent.netnsPath.',
+    'The agent needs a kernel with CONFIG_INET_DIAG_DESTROY, the capabilities SYS_ADMIN and NET_ADMIN, and the right nodeAgent.netnsPath.',
   ),
   PROGRAM_MISSING: entry(
     false,
@@ -210,7 +210,7 @@ export const catalogue = {
   DECISION_UNREADABLE: entry(
     false,
     'a decision record does not match the published format',
-    'Another program wrote it. If it came from NATS, it is in the stream DEAD.',
+    'Another program wrote the record. If the record came from NATS, you can find it in the stream DEAD.',
   ),
   NOT_RECORDED: entry(
     false,
@@ -260,7 +260,7 @@ export const catalogue = {
   PARTIAL_RESTORE_BUSY: entry(
     true,
     'other sessions keep the database or table from being exchanged',
-    'It is retried. End the long transactions that use it.',
+    'Quorate retries. End the long transactions that use the database or table.',
   ),
   PARTIAL_RESTORE_REFUSED: entry(
     false,
@@ -275,7 +275,7 @@ export const catalogue = {
   RESTORE_STALLED: entry(
     true,
     'the restore has stalled',
-    'It is retried. Check the volume and the backup storage.',
+    'Quorate retries. Check the volume and the backup storage.',
   ),
   RESTORE_TOO_LATE: entry(
     false,
@@ -305,7 +305,7 @@ export const catalogue = {
   SNAPSHOT_MISSING: entry(
     false,
     "the backup's VolumeSnapshots are not available",
-    'Restore it in their namespace, or use a backup of another type.',
+    'Restore the backup in the namespace of its VolumeSnapshots, or use a backup of another type.',
   ),
   BACKUP_VERSION_UNFIT: entry(
     false,

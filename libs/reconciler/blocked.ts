@@ -17,8 +17,8 @@ export const blockedSchema = z.object({
     ),
   recovery: z
     .object({
-      does: z.string().describe('What Quorate then does.'),
-      loses: z.string().describe('What that discards.'),
+      does: z.string().describe('What Quorate does if you accept the loss.'),
+      loses: z.string().describe('The data that is discarded if you accept the loss.'),
     })
     .optional()
     .describe('Set if accepting the loss discards data that still exists.'),

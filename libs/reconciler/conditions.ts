@@ -35,20 +35,22 @@ export const sharedConditions = {
     good: 'False',
     severity: 'critical',
     titles: { True: 'Blocked', False: 'Not blocked' },
-    meaning: 'A rule stops Quorate. The message has the rule, the evidence, the start time and your options.',
+    meaning:
+      'A safety rule or an error keeps Quorate from proceeding. The message has the rule, the evidence, the start time and your options.',
   },
   RestoreFailed: {
     good: 'False',
     severity: 'critical',
     titles: { True: 'The restore has failed', False: 'The restore has not failed' },
     meaning:
-      'Present while the cluster cannot start from its backup without a person. Its Restore has that reason.',
+      'Present while the cluster cannot start from its backup until you intervene. The Restore then has the reason `RestoreFailed`.',
   },
   Failed: {
     good: 'False',
     severity: 'critical',
     titles: { True: 'Failed', False: 'Not failed' },
-    meaning: 'A Backup or Restore has failed. As a reason, the latest backup or drill has.',
+    meaning:
+      'A Backup or Restore has failed. As a reason, it means that the latest backup or drill has failed.',
   },
   Degraded: {
     good: 'False',
@@ -73,7 +75,7 @@ export const sharedConditions = {
     severity: 'warning',
     titles: { True: 'Replicating from its source', False: 'Not replicating from its source' },
     meaning:
-      "Present until a cluster with `spec.source` is promoted. It has the first copy, and streams the source's changes. In an adoption by dump, it is ready for the dump.",
+      "Present until a cluster with `spec.source` is promoted. True means that the cluster has finished its initial copy, and streams the source's changes. In an adoption by dump, True means that the cluster is ready for the dump.",
   },
   SurvivesNodeLoss: {
     good: 'True',
@@ -92,7 +94,8 @@ export const sharedConditions = {
     good: 'True',
     severity: 'warning',
     titles: { True: 'PITR is possible', False: 'PITR is not possible up to now' },
-    meaning: 'WAL, binlog or oplog archiving is current, and PITR is possible. The message has the window.',
+    meaning:
+      'WAL, binlog or oplog archiving is current, and PITR is possible. The message gives the period that can be recovered.',
   },
   RestoreProven: {
     good: 'True',
@@ -128,7 +131,8 @@ export const sharedConditions = {
     good: 'False',
     severity: 'progress',
     titles: { True: 'Upgrading', False: 'No upgrade is in progress' },
-    meaning: 'A version change is in progress. The reason `Upgrading` is one of its steps.',
+    meaning:
+      'A version change is in progress. As a reason, it means that one step of the version change is running.',
   },
   Scaling: {
     good: 'False',
@@ -147,7 +151,8 @@ export const sharedConditions = {
     good: 'True',
     severity: 'progress',
     titles: { True: 'Complete', False: 'Not complete' },
-    meaning: 'A Backup, Restore or Upgrade has succeeded. As a reason, the latest backup or drill has.',
+    meaning:
+      'A Backup, Restore or Upgrade has succeeded. As a reason, it means that the latest backup or drill has succeeded.',
   },
   Running: {
     good: 'False',
@@ -169,7 +174,7 @@ export const sharedConditions = {
       False: 'No backup is outside this Kubernetes cluster',
     },
     meaning:
-      'Present with backups. One of them is outside this Kubernetes cluster. The message says which writes would be lost.',
+      'Present if the cluster has backups. At least one backup is stored outside this Kubernetes cluster. The message says which writes would be lost.',
   },
   Durable: {
     good: 'True',
@@ -191,7 +196,8 @@ export const sharedConditions = {
     good: 'False',
     severity: 'notice',
     titles: { True: 'An inert copy', False: 'Not inert' },
-    meaning: 'Present in a copy that has something turned off. The message says what, and how to turn it on.',
+    meaning:
+      'Present in a restored copy in which something, such as egress or sidecars, is turned off. The message says what is off, and how to turn it on.',
   },
   Stopped: {
     good: 'False',

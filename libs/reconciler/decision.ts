@@ -37,7 +37,7 @@ const plannedStep = z.object({
     .literal(true)
     .optional()
     .describe(
-      'The step only records what is there. It is in no forecast, and gets no Event unless it fails.',
+      'The step only records existing state. It does not appear in forecasts, and gets no Event unless it fails.',
     ),
 });
 
@@ -61,7 +61,9 @@ const plan = z.object({
   unanswered: z
     .array(z.string())
     .optional()
-    .describe('If most members run and do not answer: their addresses.'),
+    .describe(
+      'The addresses of the members that run but do not answer. Set only if that is true of most members.',
+    ),
   requeueAfterMs: z
     .number()
     .optional()
@@ -141,7 +143,7 @@ export const decisionSchema = z
       .record(z.string(), z.number())
       .optional()
       .describe(
-        "By member: when this worker's health polls last found it unchanged, in Unix milliseconds. It bounds the start of an outage.",
+        "For each member, when this worker's health polls last found it unchanged, in Unix milliseconds. An outage cannot have started earlier.",
       ),
     repeatedAtMs: z
       .number()

@@ -22,7 +22,7 @@ const failovers = z.object({
       from: z.string().describe('The lost primary.'),
       to: z.string().describe('The new primary.'),
       at: z.string().describe('When Quorate found the new primary.'),
-      seconds: z.number().describe('Time since Quorate found the old one lost.'),
+      seconds: z.number().describe('Seconds from detecting the loss to finding the new primary.'),
     })
     .optional()
     .describe('The latest failover.'),

@@ -36,7 +36,9 @@ export const healthFields = {
     .number()
     .int()
     .optional()
-    .describe('How many more members may be lost before the cluster is unavailable. Negative if it is.'),
+    .describe(
+      'How many more members may be lost before the cluster is unavailable. Negative if it is already unavailable.',
+    ),
   certificate: z
     .object({
       notBefore: z.string().describe('Start of its validity.'),

@@ -4,11 +4,6 @@
  */
 export const sharedReasons = {
   'Healthy states': {
-    ClientsRestricted: 'Clients need no password, but the NetworkPolicy names who may connect.',
-    ListenerOpen: 'A listener admits any client without a login, with the rights that the spec gives those.',
-    LoginRequired: 'Clients must authenticate.',
-    NoPassword: 'Any pod can read and delete all data.',
-    PasswordPending: 'The spec has a password that some members may not require yet.',
     NotReconciling: 'Nothing is in progress.',
     NotStalled: 'The resource is not blocked, and has not failed.',
     Reconciled: 'The spec is in force.',
@@ -22,6 +17,14 @@ export const sharedReasons = {
     SizeReached: 'No member is being added or removed.',
     SpaceLeft: 'Every measured volume is less than 80 % full.',
     Supported: 'The version is supported upstream.',
+  },
+  'Who can connect': {
+    ClientsRestricted: 'Clients need no password, but the NetworkPolicy names who may connect.',
+    ListenerOpen:
+      'A listener admits any client without a login, with the rights that the spec gives to anonymous clients.',
+    LoginRequired: 'Clients must authenticate.',
+    NoPassword: 'Any pod can read and delete all data.',
+    PasswordPending: 'The spec has a password that some members may not require yet.',
   },
   'Commands and maintenance windows': {
     AnnotationInvalid:
@@ -44,14 +47,14 @@ export const sharedReasons = {
     DiskFailed: "A member's volume returns I/O errors, or has turned read-only.",
     MemberDamaged: 'The last backup found a page of this member that fails its checksum.',
     MemberLocked:
-      "A user's lock, such as `db.fsyncLock()`, blocks all writes of a member. Quorate leaves it.",
+      "A user's lock, such as `db.fsyncLock()`, blocks all writes of a member. Quorate does not release the lock.",
     MemberHung:
       'A member accepts connections, but has been stuck for 12 s. Its disk may hang, or its process be frozen or short of CPU.',
     DiskStalled: "A member's volume has completed no write for 12 s, and the member has not recovered since.",
     MemberFenced:
       "A member's pod is deleted at once, because its volume takes no writes and the others can serve.",
     PrimaryCutOff:
-      'A majority of the members runs, but is not connected to the primary. It acknowledges no writes.',
+      'A majority of the members runs, but is not connected to the primary, so the primary acknowledges no writes.',
     DiskFull: 'A member has run out of disk space. Expand the volume.',
     DiskGone: 'An unscheduled pod has lost its PVC. The pod is deleted, and a new member replaces it.',
     ImageCorrected: 'The image could not be pulled and the spec now names another. The pod is updated.',
@@ -60,7 +63,7 @@ export const sharedReasons = {
     LoginRefused: "A member rejects Quorate's credentials. There is no failover.",
     MemberBusy: 'A member runs a long script or has no free connection. There is no failover.',
     MemberNotReady:
-      'A running member has been unready for a minute, or for ten minutes after its start. It also holds up a rolling update.',
+      'A running member has been unready for a minute, or is still unready ten minutes after its start. Such a member also holds up a rolling update.',
     MemberReplaced: 'A member is being replaced, after the loss of its node or volume, or `quorate replace`.',
     NodeNotReady: "A member's node is NotReady.",
     NotMeasured: 'No member reports the use of its volume.',
@@ -72,7 +75,7 @@ export const sharedReasons = {
     ReplacementRefused: 'A member is due for replacement, but the others cannot be shown to hold its data.',
     ResizePending: 'The kubelet has not granted an in-place resize of the pod.',
     SpecCorrected:
-      'A Pending pod or PVC asked for something unavailable and the spec has changed. It is recreated.',
+      'A pod or PVC was Pending because it asked for something unavailable. The spec has changed since, so the pod or PVC is recreated.',
     StorageMigrating: 'Members are replaced one at a time, for a smaller size or another StorageClass.',
     StorageNotReplaceable:
       'A smaller size or another StorageClass needs new members, and this cluster cannot replace its members.',
@@ -81,7 +84,7 @@ export const sharedReasons = {
     VolumeFilling: 'A volume is at least 80 % full. The message says whether it is expanded automatically.',
     VolumeNodeUnavailable:
       "A member's local volume is on a cordoned, NotReady, out-of-service or deleted node.",
-    VolumeLost: 'A member has lost one of its PVCs, and does not start on the others.',
+    VolumeLost: 'A member has lost one of its PVCs, and does not start with only the remaining PVCs.',
     VolumeNotGrown: 'A volume expansion has not finished after two minutes.',
     VolumesGrowing: 'PVCs are being expanded.',
     WritesRefused:
@@ -92,7 +95,7 @@ export const sharedReasons = {
     NotSynced: 'Members acknowledge writes before they sync them. `spec.durability: strict` changes that.',
     NoVolumes: 'The members have no PVCs.',
     PowerLost:
-      'Within the last hour, several members lost power that had acknowledged writes before syncing them.',
+      'Several members lost power within the last hour. They acknowledge writes before syncing them, so acknowledged writes may be lost.',
     SingleCopy: 'New writes are on one member only.',
     Synced: 'Acknowledged writes are synced on more than one member.',
     SyncedOnPrimary:
@@ -100,7 +103,7 @@ export const sharedReasons = {
   },
   'Node and zone loss': {
     MembersMissing:
-      'One more loss would stop the cluster or leave one member, because a member is already down. See `Degraded`.',
+      'A member is already down, so the loss of a node or zone would stop the cluster or leave it with one member. See `Degraded`.',
     NotServing: 'No member is available yet.',
     NoZones: 'A node has no label `topology.kubernetes.io/zone`, or cannot be read.',
     SinglePointOfFailure:
@@ -126,7 +129,8 @@ export const sharedReasons = {
     Refused: 'A step failed with an error that a retry will not fix.',
     AnswerTooLarge: 'A server or an engine returned more than Quorate reads.',
     DeadlineExceeded: 'An observation or a step did not return in time, and was abandoned.',
-    WorkerCrashed: 'A worker died several times in the same observation or step, which is held back.',
+    WorkerCrashed:
+      'A worker died several times in the same observation or step, so Quorate no longer runs that work. To run it again, set the annotation `quorate.io/retry` to a new value.',
     SpecUnfit: 'The spec is too large or too deeply nested.',
     TakingPreset: "The preset's values are being written into the spec.",
     MemberSlow: 'A member with a ready pod has not answered in time. The status stays as it is.',
@@ -143,9 +147,10 @@ export const sharedReasons = {
       "The annotation `quorate.io/notes` is older than the cluster's actual state. Quorate updates it.",
     Noting: 'Quorate records the state that backups and restores need.',
     PredecessorLeft: 'Objects of an earlier resource with this name are being cleaned up or adopted.',
-    RunByAnother: 'Pods of another operator already run this cluster. Quorate creates no second one.',
+    RunByAnother:
+      'Pods of another operator already run this cluster, so Quorate does not bootstrap a second cluster.',
     Starting:
-      'Members start in order, or after `spec.stopped`. On `BackedUpContinuously`, the archiver is starting.',
+      'Members are starting in order, or are starting again after `spec.stopped` was removed. On `BackedUpContinuously`, the archiver is starting.',
     VotersNoted: 'Quorate records the current voters, for use after a quorum loss.',
   },
   'Failover and replication': {
@@ -170,7 +175,7 @@ export const sharedReasons = {
     Joining: 'A new member is syncing and joining the cluster.',
     Leaving: 'A member is being decommissioned.',
     Stopping:
-      'The last member is stopped for a scale-in, or all are for `spec.stopped`. On an Upgrade, a failure stops it permanently.',
+      'The last member is being stopped for a scale-in, or all members are being stopped for `spec.stopped`. On an Upgrade, a failure is stopping the Upgrade permanently.',
     Voting: 'A member has caught up, and becomes a voter.',
   },
   'Rolling updates, settings and versions': {
@@ -185,14 +190,16 @@ export const sharedReasons = {
     Rolling: 'A rolling update is in progress.',
     RollingUpgrade: 'Not all members run the target version yet.',
     SettingsChanged: 'A configuration is being applied, recorded as working or rolled back.',
-    PodSpecOnTrial: 'One member has the edited pod spec. The next one gets it once that pod works.',
+    PodSpecOnTrial:
+      'The edited pod spec is being tried on one member. The next member gets it only after that pod works.',
     PodSpecRefused:
       'The API server refuses the edited pod, or a member does not work with it. Members run with the last pod spec that worked.',
     PasswordRestored: 'The Secret `<name>-password` was deleted, and is restored from its copy.',
     SettingsRefused:
       'The new configuration was rejected or crashed a member. The previous values stay in force.',
     UnknownVersion: 'This Quorate release does not know the version.',
-    VersionCorrected: 'Members that were created for a version that is no longer wanted get the right one.',
+    VersionCorrected:
+      'Members that were created for a version that the spec no longer names get the version in the spec.',
     VersionProven: 'One member runs the new version, so new pods use it too.',
     VersionRefused: 'The version change is not a supported upgrade path.',
   },
@@ -210,17 +217,21 @@ export const sharedReasons = {
     CertificateOverdue:
       "A member's certificate is expiring or has expired, so the member restarts to load the new one.",
     IssuerKept: 'The issuer cannot change while TLS is on. The old one stays in use.',
-    PasswordChanging: 'The password is being rotated. Where the database can, members accept both meanwhile.',
+    PasswordChanging:
+      'The password is being rotated. If the database supports it, members accept both the old and the new password meanwhile.',
     PasswordMissing: 'A password Secret is missing, or lacks the key `password`.',
     PasswordSet: "The default user's password is being set.",
-    PasswordKept: 'The password was removed from the spec, but cannot be disabled. Put it back.',
+    PasswordKept:
+      'The password was removed from the spec, but authentication cannot be disabled. Add the field to the spec again.',
     TlsTurning: 'TLS is being enabled or disabled.',
     UsersChanged: 'Users or databases are being updated to match the spec.',
   },
   Maintenance: {},
   Backups: {
-    ArchiveOffsite: 'A backup and the archive since then are in object storage.',
-    BackupOffsite: 'A backup is in object storage, and no current archive continues it.',
+    ArchiveOffsite:
+      'A backup is in object storage, together with the WAL, binlog or oplog archive since that backup.',
+    BackupOffsite:
+      'A backup is in object storage, but there is no up-to-date archive after it. Writes since that backup would be lost with the Kubernetes cluster.',
     NothingOffsite: 'No backup is in object storage outside this Kubernetes cluster.',
     BackupGone: 'The VolumeSnapshots or the PVC of the latest backup were deleted.',
     BackupUnsupported: 'With this spec, every backup would fail. The message says what to change.',
@@ -245,7 +256,7 @@ export const sharedReasons = {
   },
   'Users, Databases and Topics': {
     AdoptionRefused:
-      'The user or database exists, and would give the tenant more than its own names. It is checked again after 30 s.',
+      'The user or database already exists, and taking it over would give the tenant access beyond its own prefix. Quorate checks again after 30 s.',
     ChangeFailed: 'The database or Kubernetes has refused the change. It is tried again after 30 s.',
     DatabaseMissing: 'A grant names a database that does not exist. The other rights apply.',
     NameConflict: "The name belongs to another resource or namespace, or is in the cluster's spec.",
@@ -262,7 +273,8 @@ export const sharedReasons = {
     Creating: 'The target cluster is being created.',
     LoaderLeft: 'A restore pod that is no longer needed is deleted.',
     Loading: 'A pod is loading the backup into the members.',
-    NoClaims: 'The cluster has no PVCs to retain, so it is not replaced.',
+    NoClaims:
+      'The in-place restore is refused, because the cluster has no PVCs in which its old data could be retained.',
     NoSpec: 'The source cluster is gone, and `spec.cluster.spec` is empty.',
     NotInPlace: 'This kind cannot be restored in place, or the cluster follows a source.',
     OriginDamaged:
@@ -271,7 +283,7 @@ export const sharedReasons = {
     Reading: 'The drill is reading the restored data.',
     Refuted: 'The drill failed.',
     Replacing:
-      'The old members are stopped and their PVCs set aside, for an in-place restore. Or that restore is being undone.',
+      'The old members are stopped and their PVCs set aside, for an in-place restore. The reason also appears while such a restore is being undone.',
     RestoreLimited: 'The restore has a side effect, such as a revision that goes back.',
     ServesAgain: 'The cluster recovered by itself, so the restore from one survivor is cancelled.',
     Superseded: "A later Restore has replaced this cluster's data.",
@@ -281,17 +293,19 @@ export const sharedReasons = {
     VolumeTooSmall: 'The backup does not fit on the volumes. Raise their size, and the Restore continues.',
   },
   'Restores of one database or table': {
-    Cancelled: 'The Restore was undone or deleted before the copy had its name. The cluster is unchanged.',
+    Cancelled:
+      'The Restore was undone or deleted before the restored database or table got its final name. The cluster is unchanged.',
     Checking: 'A pod checks the request against the running cluster.',
-    CopyFailed: 'The copy was refused, has differed from the backup, or has failed too often.',
-    CopyingPart: 'The database or table is being loaded, compared, or given its name.',
-    Discarding: 'What a failed or cancelled copy has loaded is being dropped.',
+    CopyFailed:
+      'The database or table was not restored: the copy was refused, differed from the backup, or failed too often.',
+    CopyingPart: 'The database or table is being loaded, compared with the backup, or given its final name.',
+    Discarding: 'The data that a failed or cancelled restore has loaded is being dropped.',
     Queued: "The namespace already runs as many restores as the cluster's `maxRestores` allows.",
     RecoveryFailed: 'The backup could not be recovered in a scratch cluster. The cluster is unchanged.',
     Searching: 'The archive is being searched for dropped and truncated tables.',
     SearchFailed: 'The archive could not be searched.',
     UndoFailed: '`spec.database.undo` was refused. The restored data is still in use.',
-    Undoing: 'What the restore has replaced is being brought back.',
+    Undoing: 'The database or table that the restore replaced is being put back.',
   },
   'Staging copies': {
     MaskFailed: '`spec.mask` has failed. The copy is unchanged.',
@@ -316,9 +330,10 @@ export const sharedReasons = {
   },
   'Migration and standby': {
     FindingInitialData:
-      'A pod looks for the backup that a new cluster starts from, or takes it of `spec.source`.',
-    InitialDataFound: 'The new cluster starts from that backup.',
-    InitialDataFailed: 'That pod has failed, so the cluster does not start. Quorate retries.',
+      'A pod looks for the backup that a new cluster starts from, or takes that backup from `spec.source`.',
+    InitialDataFound: 'The initial backup was found or taken, and the new cluster starts from it.',
+    InitialDataFailed:
+      'The pod that finds or takes the initial backup has failed, so the cluster does not start. Quorate retries.',
     ComparingCopy: 'A one-time copy is being compared with `spec.source`.',
     CopyDiffers: 'A one-time copy differs from `spec.source`, or one of them cannot be read.',
     CheckingSource: 'The source is being checked. No member exists yet.',
@@ -331,7 +346,8 @@ export const sharedReasons = {
     Adopting: "An adoption begins its promotion, or begins or ends the pause of the source's clients.",
     AdoptionStalled:
       'The clients still use the source, because an object cannot be adopted or the promotion has failed.',
-    AdoptionLost: 'An adopted Service is gone or no longer guarded, or the former source still runs.',
+    AdoptionLost:
+      'An adopted Service was deleted or has lost the label `quorate.io/adopt-into`, or the former source still runs.',
     Promoting: 'A promotion waits for zero lag, compares both sides, or ends the replication.',
     Promoted: 'The cluster takes writes, and no longer follows its source.',
     PromotionFailed:
@@ -339,7 +355,7 @@ export const sharedReasons = {
     Demoting: 'The cluster stops taking writes, to become a standby.',
     Demoted: 'The cluster is read-only, and follows its source.',
     Superseded:
-      'The primary is read-only, but the cluster is not demoted. Its standby was promoted by force.',
+      'The standby of this cluster was promoted by force. The primary is therefore read-only, but the cluster has not been demoted yet.',
     DemotionFailed: 'The demotion was refused.',
   },
 };

@@ -124,7 +124,9 @@ export const settings = z.object({
     .string()
     .startsWith('/')
     .optional()
-    .describe('Path of a Unix socket that serves the same, for processes that share a network namespace.'),
+    .describe(
+      'Path of a Unix socket that serves the same HTTP endpoints, for processes that share a network namespace.',
+    ),
   ...natsSettings.shape,
   ...traceSettings.shape,
 });

@@ -63,7 +63,7 @@ const fleet: FleetMetric[] = [
   },
   {
     name: 'quorate_cluster_fault_tolerance',
-    help: 'How many more members may be lost before the cluster is unavailable. Negative if it is',
+    help: 'How many more members may be lost before the cluster is unavailable. Negative if it is already unavailable',
     samples: ({ faultTolerance }) => [[faultTolerance]],
   },
   {
@@ -112,7 +112,7 @@ const fleet: FleetMetric[] = [
   },
   {
     name: 'quorate_failover_seconds_total',
-    help: 'Sum of the durations of those failovers, each from finding the primary lost to finding its successor',
+    help: 'Sum of the durations of the failovers that quorate_failovers_total counts, each from finding the primary lost to finding its successor',
     samples: ({ failovers }) => [[failovers?.totalSeconds]],
   },
   {
@@ -132,7 +132,7 @@ const fleet: FleetMetric[] = [
   },
   {
     name: 'quorate_certificate_start_timestamp_seconds',
-    help: 'Start of validity of that certificate',
+    help: 'Start of validity of the certificate or CA certificate that expires first',
     samples: ({ certificate }) => [[secondsOf(certificate?.notBefore)]],
   },
 ];

@@ -38,7 +38,7 @@ export const workerSettings = settings.extend({
     .max(1000)
     .default(20)
     .describe(
-      'Maximum concurrent reconciles per worker. A worker that is short of CPU runs fewer. One that has CPU left starts repairs up to twice this number, and failovers up to five times.',
+      'Maximum concurrent reconciles per worker. A worker that is short of CPU runs fewer. A worker with spare CPU may run up to twice this number to start repairs, and up to five times this number to start failovers.',
     ),
   QUORATE_NAMESPACE: z
     .string()
@@ -56,7 +56,7 @@ export const workerSettings = settings.extend({
     .optional()
     .describe(
       "Quorate's own image, used for backup pods. Defaults to `quorate` at this version. The Helm chart sets it " +
-        "to the worker's image. If it has that default name, the worker reads the image and the pull secrets from its own pod.",
+        "to the worker's image. If the value is that default name, the worker reads the image and the pull secrets from its own pod.",
     ),
   QUORATE_IMAGE_PULL_SECRETS: z
     .string()
@@ -75,7 +75,7 @@ export const workerSettings = settings.extend({
     .regex(/^[a-z0-9-]+\/[a-z0-9.-]+$/, 'use <namespace>/<name>')
     .optional()
     .describe(
-      'The Lease that this process must hold to reconcile, as `<namespace>/<name>` (docs/operations/high-availability.md). Without it, it always reconciles.',
+      'The Lease that this process must hold to reconcile, as `<namespace>/<name>` (docs/operations/high-availability.md). If unset, the process always reconciles.',
     ),
   QUORATE_LEASE_ROLE: z
     .enum(['main', 'shared', 'standby'])

@@ -9,7 +9,7 @@ metadata:
   name: counters
 spec:
   members: 3
-  image: docker.io/library/redis:8.2.9
+  image: docker.io/library/redis:8.2.11
   command: [redis-server, --bind, 0.0.0.0, --protected-mode, "no", --dir, /data, --appendonly, "yes", --repl-diskless-sync, "no"]
   ports: { client: 6379 }
   ready: { tcpSocket: { port: client } }

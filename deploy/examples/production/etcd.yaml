@@ -8,7 +8,7 @@ kind: EtcdCluster
 metadata:
   name: registry
 spec:
-  version: 3.6.14
+  version: 3.6.17
   size: 3
   pod:
     antiAffinity: true                       # No two members share a node. Zones are preferred.

@@ -8,7 +8,7 @@ kind: MongoDB
 metadata:
   name: catalog
 spec:
-  version: 8.0.29
+  version: 8.0.38
   members: 3                                 # The login of "app" is in the Secret catalog-app.
   storage:
     size: 50Gi                               # Add "class" for another StorageClass.

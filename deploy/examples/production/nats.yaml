@@ -8,7 +8,7 @@ kind: Nats
 metadata:
   name: events
 spec:
-  version: 2.14.5
+  version: 2.14.10
   members: 3
   storage:
     size: 20Gi                               # Add "class" for another StorageClass.

@@ -8,7 +8,7 @@ kind: Redis
 metadata:
   name: sessions
 spec:
-  version: 8.2.9
+  version: 8.2.11
   shards: 1                                  # 3 or more make a Redis Cluster. Choose before you create it.
   replicas: 2
   storage:

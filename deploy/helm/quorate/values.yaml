@@ -177,7 +177,7 @@ nodeAgent:
   enabled: false
   # A namespace that allows privileged pods, e.g. `kube-system`. Defaults to the release's.
   namespace: ""
-  # Limits it to some nodes. It must run where the applications do.
+  # Limits the node agent to some nodes. The agent must run on the nodes where the applications run.
   nodeSelector: {}
   # Where the container runtime mounts the pods' network namespaces.
   netnsPath: /var/run/netns
@@ -206,7 +206,7 @@ nats:
     existingSecret: ""
     # Secret key of the user name.
     userKey: ""
-    # Key in the Secret of the password.
+    # Secret key of the password.
     passwordKey: ""
     # Secret key of a token, used instead of user and password.
     tokenKey: ""
@@ -228,7 +228,7 @@ nats:
     # Image, without the tag.
     repository: docker.io/library/nats
     # Tag.
-    tag: 2.14.5-alpine
+    tag: 2.14.10-alpine
     # Image pull policy.
     pullPolicy: IfNotPresent
   # PVC of the bundled NATS, which stores the event and decision history.
@@ -287,7 +287,7 @@ redis:
     # Image, without the tag.
     repository: docker.io/library/redis
     # Tag.
-    tag: 7.2.16-alpine
+    tag: 7.2.17-alpine
     # Image pull policy.
     pullPolicy: IfNotPresent
   # Optional PVC for the bundled Redis. Quorate refills an empty Redis by itself.
@@ -423,8 +423,9 @@ tracing:
 # User and group ID of all containers. Set it to `null` on OpenShift, which assigns them.
 runAsUser: 65532
 
-# Whether the pods of one `size` wait for those of the other to end. GKE Autopilot refuses that rule.
-# Without it, the chart refuses to change `size`.
+# Adds a required pod anti-affinity, so that after a change of `size` the new pods wait until the old
+# pods have ended. GKE Autopilot refuses that rule. If this is false, the chart refuses to change
+# `size`.
 requiredAntiAffinity: true
 
 # PriorityClass of all pods, e.g. `system-cluster-critical`. Databases are repaired only while Quorate

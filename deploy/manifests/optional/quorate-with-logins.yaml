@@ -880,7 +880,7 @@ spec:
               drop: [ALL]
           terminationMessagePolicy: FallbackToLogsOnError
         - name: nats
-          image: "docker.io/library/nats:2.14.5-alpine"
+          image: "docker.io/library/nats:2.14.10-alpine"
           imagePullPolicy: IfNotPresent
           command:
             - sh
@@ -953,7 +953,7 @@ spec:
               mountPath: /var/run/secrets/kubernetes.io/serviceaccount
               readOnly: true
         - name: redis
-          image: "docker.io/library/redis:7.2.16-alpine"
+          image: "docker.io/library/redis:7.2.17-alpine"
           imagePullPolicy: IfNotPresent
           command:
             - sh
@@ -1103,7 +1103,7 @@ spec:
       initContainers:
         # Some volumes ignore fsGroup and are owned by root.
         - name: chown
-          image: "docker.io/library/nats:2.14.5-alpine"
+          image: "docker.io/library/nats:2.14.10-alpine"
           imagePullPolicy: IfNotPresent
           # An NFS server may refuse chown. A world-writable volume works without it.
           command: [sh, -c, "chown 65532:65532 /data || true"]
@@ -1224,7 +1224,7 @@ spec:
               drop: [ALL]
           terminationMessagePolicy: FallbackToLogsOnError
         - name: nats
-          image: "docker.io/library/nats:2.14.5-alpine"
+          image: "docker.io/library/nats:2.14.10-alpine"
           imagePullPolicy: IfNotPresent
           command:
             - sh
@@ -1297,7 +1297,7 @@ spec:
               mountPath: /var/run/secrets/kubernetes.io/serviceaccount
               readOnly: true
         - name: redis
-          image: "docker.io/library/redis:7.2.16-alpine"
+          image: "docker.io/library/redis:7.2.17-alpine"
           imagePullPolicy: IfNotPresent
           command:
             - sh

@@ -7,7 +7,7 @@ export const cassandraReasons = {
   },
   'Member recovery': {
     JoinerHeldUp:
-      'A member that has not joined is removed, because it is unwanted or a lost member must be replaced first.',
+      'A member that has not joined the ring yet is removed, because it is no longer needed or a lost member must be replaced first.',
     PlaceGivenUp: 'A lost member is not replaced. The others take over its token ranges.',
     PlaceTaken: "A new member takes over a lost member's token ranges.",
   },

@@ -110,7 +110,7 @@ const fields = z.object({
     .string(wholeVersion(versions.etcd))
     .regex(/^v?[0-9]+\.[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$/, wholeVersion(versions.etcd))
     .default(versions.etcd.default)
-    .describe('etcd version, e.g. "3.6.14".'),
+    .describe('etcd version, e.g. "3.6.17".'),
   preset,
   replaceAfter,
   paused,

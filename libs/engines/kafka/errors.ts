@@ -9,7 +9,7 @@ export const { make: kafkaError, is: isKafkaError } = errorsOf({
   KAFKA_TOPICS_COLLIDE: entry(
     false,
     'a backup could not be restored, because two topics differ only in "." and "_"',
-    'Move the messages of one to a topic with another name, and delete it.',
+    'Move the messages of one of the two topics to a topic with another name, and delete the old topic.',
   ),
   KAFKA_REFUSED: entry(true, 'the Kafka server refused the request', "See Kafka's message. Quorate retries."),
 });

@@ -46,7 +46,7 @@ const fields = z.object({
       `${wholeVersion(versions.mongodb)}, from 4.4.2 on`,
     )
     .default(versions.mongodb.default)
-    .describe('MongoDB version, e.g. "8.0.29". The minimum is 4.4.2.'),
+    .describe('MongoDB version, e.g. "8.0.38". The minimum is 4.4.2.'),
   featureCompatibilityVersion: z
     .string()
     .regex(/^[0-9]+\.[0-9]+$/)

@@ -25,12 +25,12 @@ const entries = {
   MYSQL_APPLIER_STUCK: entry(
     true,
     'the target of the switchover is not applying its backlog',
-    'Run SHOW PROCESSLIST on it, and look for a lock or a long statement. Quorate retries.',
+    'Run SHOW PROCESSLIST on that member, and look for a lock or a long statement. Quorate retries.',
   ),
   MYSQL_DIVERGED: entry(
     false,
     'the member has errant transactions and cannot join the group',
-    'Save the data that you need. Then delete its pod and PVC to replace it.',
+    'Save the data that you need. Then delete the pod and the PVC of that member to replace it.',
   ),
 };
 

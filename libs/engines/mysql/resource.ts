@@ -114,14 +114,14 @@ const fields = z.looseObject({
     .boolean()
     .optional()
     .describe(
-      'Refuses to create MyISAM, ARCHIVE and BLACKHOLE tables, also temporary ones. Group Replication takes no write to them.',
+      'Refuses to create MyISAM, ARCHIVE and BLACKHOLE tables, also temporary ones. Group Replication rejects writes to them.',
     ),
   convertToInnodb: z
     .boolean()
     .optional()
     .describe(
       'Creates an InnoDB table, with a warning, where a statement asks for MyISAM, ARCHIVE or BLACKHOLE. It takes ' +
-        'NO_ENGINE_SUBSTITUTION out of the default sql_mode. Group Replication takes no write to those other tables.',
+        'NO_ENGINE_SUBSTITUTION out of the default sql_mode. Group Replication rejects writes to non-InnoDB tables.',
     ),
   sslSecret: reference(
     'Secret with the TLS certificate of all members: ca.crt, tls.crt and tls.key. Unlike tls, it admits plaintext clients too.',

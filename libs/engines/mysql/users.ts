@@ -16,7 +16,7 @@ const privilege = z.object({
     .regex(/^[\w-]{1,63}\*?$/, 'may contain only letters, digits, _ and -; a trailing * matches a prefix')
     .optional()
     .describe(
-      'It need not exist. "test_*" matches all names that start with "test_". Without it, the privilege is global.',
+      'The database, which need not exist. "test_*" matches all names that start with "test_". Without it, the privilege is global.',
     ),
 });
 

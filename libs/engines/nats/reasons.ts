@@ -6,7 +6,7 @@ export const natsReasons = {
   },
   'Member recovery': {
     StreamStuck: "A stream's replica does not catch up. `quorate recover` copies it again.",
-    Voiceless: "A member's peers do not hear it, so it is restarted.",
+    Voiceless: "A member's peers receive nothing from it, so the member is restarted.",
   },
   'Spec and Kubernetes API': {
     MembersRefused: '`spec.members` would turn a single NATS server into a cluster, or the reverse.',

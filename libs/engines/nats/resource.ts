@@ -23,7 +23,7 @@ export const natsSpec = z.object({
     .string(wholeVersion(versions.nats))
     .regex(/^[0-9]+\.[0-9]+\.[0-9]+$/, wholeVersion(versions.nats))
     .default(versions.nats.default)
-    .describe('NATS version, e.g. "2.14.5".'),
+    .describe('NATS version, e.g. "2.14.10".'),
   image: imageField('docker.io/library/nats', '<version>-alpine'),
   members: membersField(1, 5)
     .refine(

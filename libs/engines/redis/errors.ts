@@ -9,7 +9,7 @@ const entries = {
   REDIS_LOGIN_REFUSED: entry(
     true,
     "the Redis node refused Quorate's password",
-    'Restore the password of the user default, or delete the pod. To change it, use spec.password.secret.',
+    'Restore the password of the user default, or delete the pod. To change the password, use spec.password.secret.',
   ),
   REDIS_TOO_BUSY: entry(
     true,

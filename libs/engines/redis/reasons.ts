@@ -28,11 +28,12 @@ export const redisReasons = {
   'Data loss': {
     CacheLost: 'A Redis without persistence has lost all its members, and starts again empty.',
     LossAccepted:
-      'You accepted the loss of a shard, or it belongs to a cache. Its slots go to another primary.',
+      'You accepted the loss of a shard, or the cluster has no persistence. The slots of that shard go to another primary.',
     LossSettled: 'No slots are lost any more, so the annotation `quorate.io/accept-loss` is removed.',
   },
   Scaling: {
-    IndexesMissing: 'A shard gets no slots, because it lacks Search indexes that their owner has.',
+    IndexesMissing:
+      'No slots are moved to a shard, because it lacks Search indexes that the current owner of the slots has.',
     NodeLeaving: 'A Redis node without slots, or a surplus replica, is removed.',
     ReplicaLeaving: 'A surplus replica is removed.',
     SlotsMoving: 'Hash slots are migrating between shards.',

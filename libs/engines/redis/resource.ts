@@ -46,7 +46,7 @@ const fields = z.object({
     .string(wholeVersion(versions.redis))
     .regex(/^[0-9]+\.[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$/, wholeVersion(versions.redis))
     .default(versions.redis.default)
-    .describe('Redis version, e.g. "8.2.9".'),
+    .describe('Redis version, e.g. "8.2.11".'),
   image: imageField(officialImage),
   shards: z
     .number()

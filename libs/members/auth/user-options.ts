@@ -22,8 +22,8 @@ export const userOptions = z.object({
     .min(1)
     .max(100_000)
     .optional()
-    .describe('Its most connections to each member.'),
-  memberOf: z.array(roleName).max(50).optional().describe('Users and roles whose rights it has too.'),
+    .describe('Maximum connections of the user to each member.'),
+  memberOf: z.array(roleName).max(50).optional().describe('Users and roles whose rights this user also has.'),
   actsAs: roleName
     .optional()
     .describe(

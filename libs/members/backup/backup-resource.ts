@@ -24,7 +24,7 @@ export const backupSpec = z.object({
     .describe(
       "Retention of the cluster's backups at this destination: a count (7) or an age (30d). Older backups are " +
         'deleted once this one is complete. Only backups that set this field are ever deleted. At the destination of a ' +
-        'schedule, another value than the schedule has applies to this backup alone, however that destination is spelt.',
+        "schedule, however it is spelt, a value that differs from the schedule's applies only to this backup.",
     ),
   extra: z
     .boolean()

@@ -48,7 +48,7 @@ const fields = z.object({
       namespace: objectName
         .optional()
         .describe(
-          'Namespace of the cluster, if it is another team\'s. That needs "database" or "listDrops", "of", and maxRestores in the cluster\'s spec.tenants.',
+          'Namespace of the cluster, if it is not that of this Restore. That requires "of", either "database" or "listDrops", and maxRestores in the cluster\'s spec.tenants.',
         ),
       replace: z
         .boolean()

@@ -63,7 +63,7 @@ export const backupMethod = z.object({
     .enum(['physical', 'logical', 'snapshot', 'dump'])
     .optional()
     .describe(
-      'Only for databases that have several, and their pages name the default. A physical backup copies the data files. A logical one is a dump: it restores more slowly, but also into other versions. The type dump is a logical backup without PITR. A snapshot backup keeps the data in CSI VolumeSnapshots, which "encryption" does not cover.',
+      'Backup type, if the database has several. Its page names the default. A physical backup copies the data files. A logical one is a dump: it restores more slowly, but also into other versions. The type dump is a logical backup without PITR. A snapshot backup keeps the data in CSI VolumeSnapshots, which "encryption" does not cover.',
     ),
   snapshotClassName: z
     .string()
@@ -75,7 +75,7 @@ export const backupMethod = z.object({
     .boolean()
     .optional()
     .describe(
-      'Whether backups share their unchanged data. That is unsafe if the bucket expires or locks objects by age. By default they do, unless the bucket has such a rule or does not tell.',
+      'Whether backups share unchanged data. That is unsafe if the bucket expires or locks objects by age. On by default, unless the bucket has such a rule or its rules cannot be read.',
     ),
 });
 

@@ -49,7 +49,7 @@ const sharedFields = {
     .enum(['Wait', 'AllowDowntime'])
     .optional()
     .describe(
-      'What a drain does if the cluster is too small to stay available without one member. The default depends on the kind, and `quorate plan --drain` shows it.',
+      'What a node drain does if the cluster is too small to stay available without one member. The default depends on the kind, and `quorate plan --drain` shows it.',
     ),
   durability,
   failoverAfter: replaceAfter.describe(

@@ -6,7 +6,7 @@ export const durability = z
   .optional()
   .describe(
     'With "strict", a write is acknowledged only once it is synced on more than one member, as far as the database ' +
-      'can. The condition Durable says what it gives.',
+      'can. The condition Durable reports the result.',
   );
 
 /** For a spec that has the shared fields. */

@@ -79,7 +79,7 @@ const archive = backupDestination
       .regex(/^[a-z0-9-]{1,63}\/[a-z0-9-]{1,63}$/, 'must be NAMESPACE/NAME')
       .describe('The source cluster, as NAMESPACE/NAME.'),
   })
-  .describe("The source's backups and archived log, for a standby without a route to it.");
+  .describe("The source's backups and archived log, for a standby that cannot connect to the source.");
 
 const anySource = z.object({
   ...server,

@@ -12,17 +12,20 @@ export const recoveryStatus = z
   .object({
     latestBackup: z.string().optional().describe('The newest Backup that a Restore accepts.'),
     pitrSince: z.string().optional().describe('The earliest time that a Restore accepts in "at".'),
-    pitrUntil: z.string().optional().describe('The latest such time. Set only while archiving is behind.'),
+    pitrUntil: z
+      .string()
+      .optional()
+      .describe('The latest time that it accepts. Set only while archiving is behind.'),
     afterKubernetesLoss: z
       .object({
         backup: z.string().describe('Name of its Backup.'),
         location: z.string().describe('Directory of the backup at its destination.'),
-        writesUntil: z.string().optional().describe('Later writes would be lost.'),
+        writesUntil: z.string().optional().describe('Writes after this time would be lost.'),
         maxLossSeconds: z
           .number()
           .int()
           .optional()
-          .describe('Set instead of writesUntil while the archive continues the backup: the RPO.'),
+          .describe('The RPO, in seconds. Set instead of writesUntil while the archive is current.'),
       })
       .optional()
       .describe(

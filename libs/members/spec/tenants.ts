@@ -31,7 +31,7 @@ const ofUsers = z.object({
     .max(40)
     .optional()
     .describe(
-      'Its names start with this prefix and one of "_", "-", "." or ":". Whatever has such a name belongs to it. ' +
+      'The tenant owns all names that start with this prefix and one of "_", "-", "." or ":". ' +
         'Defaults to the namespace, with "_" for "-".',
     ),
   maxUsers: limit('User'),
@@ -84,14 +84,12 @@ export const tenantsAllowing = <Shape extends z.ZodRawShape>(
       allow: z
         .object(allow)
         .optional()
-        .describe(
-          'What its resources may ask for beyond their own names: these flags, and these entries of lists.',
-        ),
+        .describe('The flags and list entries that the tenant may use for rights beyond its own prefix.'),
       ...(limits && {
         limits: z
           .object(limits)
           .optional()
-          .describe('Each of its Users gets these, unless it asks for less.'),
+          .describe('Limits for each User of the tenant. A User may set lower ones.'),
       }),
     }),
   ) as never;

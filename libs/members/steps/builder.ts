@@ -197,7 +197,7 @@ export const sharedStep = declareSteps<SharedActions & ExpectedActions>()({
   applyEndpointSlice: {
     effect: 'none',
     disrupts: 'never',
-    does: 'Makes an adopted headless Service resolve to the cluster, or tries that before the pause.',
+    does: 'Makes an adopted headless Service resolve to the cluster, or tests that this is possible before the clients are paused.',
   },
   deleteEndpointSlice: {
     effect: 'none',
@@ -208,7 +208,7 @@ export const sharedStep = declareSteps<SharedActions & ExpectedActions>()({
   correctDrift: {
     effect: 'none',
     disrupts: 'never',
-    does: 'Puts back a setting or the password of the binding Secret, which was changed on a server.',
+    does: 'Reverts a setting that was changed on a server, or resets a changed password to the one in the binding Secret.',
   },
   endSessions: {
     effect: 'none',
@@ -223,7 +223,7 @@ export const sharedStep = declareSteps<SharedActions & ExpectedActions>()({
   awaitService: {
     effect: 'none',
     disrupts: 'never',
-    does: "Waits during a switchover until kube-proxy has followed the primary's Service.",
+    does: "Waits during a switchover until kube-proxy has applied the change of the primary's Service.",
   },
   changeAccess: { effect: 'none', disrupts: 'never', does: 'Creates or updates users and databases.' },
 });

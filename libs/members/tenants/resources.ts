@@ -51,7 +51,7 @@ export function clusterNamedIn(
 }
 
 const condition = z.object({
-  type: z.string().describe('Ready: the cluster has it as specified.'),
+  type: z.string().describe('Ready: the resource is applied in the cluster as specified.'),
   status: z.enum(['True', 'False', 'Unknown']).describe('Status of the condition.'),
   reason: z.string().optional().describe('Machine-readable reason for the status.'),
   message: z.string().optional().describe('Human-readable explanation.'),
@@ -80,7 +80,7 @@ const status = z
       .array(z.string())
       .optional()
       .describe(
-        "The rights that a User has by the allow of its tenant, or by another namespace's sharedWith.",
+        'The rights that a User gets from "allow" in spec.tenants, or from another namespace\'s sharedWith.',
       ),
     binding: z
       .object({ name: z.string().describe('Name of the Secret.') })

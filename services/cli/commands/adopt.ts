@@ -41,7 +41,7 @@ export function addAdopt(program: Command): void {
     )
     .option('--dry-run', 'print the manifest, and change nothing')
     .addOption(
-      new Option('--undo', 'give the clients back to the source').conflicts([
+      new Option('--undo', 'point the clients at the source again').conflicts([
         'name',
         'engine',
         'restartSource',

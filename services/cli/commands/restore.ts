@@ -38,8 +38,8 @@ Creates a Restore resource and prints its progress. Ctrl-C stops only the output
 and --at, it takes the cluster's latest complete backup. --in-place asks you to type the cluster
 name. The backup is verified before any member stops, and the old PVCs are retained.
 
---database restores one database or table into the running cluster. It gets its own name if that is
-free, and otherwise lands beside what exists. A tenant runs this in its own namespace.
+--database restores one database or table into the running cluster. It keeps its original name if that is
+free, and otherwise is named NAME_restored_ID. A tenant runs this command in its own namespace.
 
 ${requestExitCodes}
 

@@ -10,8 +10,9 @@ import { type Members, reachMembers } from '../remote/members.ts';
 
 const help = `
 Compares schema, users, rights and a checksum of all data: of two clusters, or of each member with its
-primary. It reads through "kubectl port-forward", half of the time, and changes nothing. Clients may
-keep writing. What changes during each read is named. A copy that lags by seconds counts as different.
+primary. It reads through "kubectl port-forward", and changes nothing. To limit the load, it reads only
+half of the time. Clients may keep writing: the output names the data that changed during every read.
+A copy that lags by seconds counts as different.
 Exit code: 0 no difference, 1 a difference, or something could not be read.
 
 Examples:

@@ -19,7 +19,7 @@ export const images: ImageRecipe[] = Object.entries(servers.releases).map(([vers
 });
 
 /** Neither Debian nor conda-forge has 3.6. */
-export const currentImages: ImageRecipe[] = ['3.6.14'].map((version) => ({
+export const currentImages: ImageRecipe[] = ['3.6.17'].map((version) => ({
   reference: `quay.io/coreos/etcd:v${version}`,
   debian: { release: 'bookworm', packages: ['base-files'] },
   go: {

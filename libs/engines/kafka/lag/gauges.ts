@@ -7,7 +7,7 @@ export const maxSeries = 500;
 
 export const lagGauge: SampledGauge = {
   name: 'quorate_kafka_consumer_lag',
-  help: `Offsets between a consumer group's commits and the end of a topic, summed over its partitions. Only the ${maxSeries} largest of a cluster`,
+  help: `Offsets between a consumer group's commits and the end of a topic, summed over its partitions. Only the ${maxSeries} largest values of each cluster are exported`,
   labels: ['group', 'topic'],
 };
 

@@ -32,7 +32,7 @@ export const mysqlStep = declareSteps<MysqlActions, SharedStepName>()({
   allowWrites: {
     effect: 'none',
     disrupts: 'never',
-    does: 'Makes a cluster writable that was restored from the backup of a standby.',
+    does: 'Makes a cluster writable after it was restored from the backup of a standby.',
   },
   setUpDatabase: {
     effect: 'none',

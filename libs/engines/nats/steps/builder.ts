@@ -19,6 +19,6 @@ export const natsStep = declareSteps<NatsActions, SharedStepName>()({
   awaitVoice: {
     effect: 'none',
     disrupts: 'never',
-    does: "Gives a member's peers time to hear it, before it is restarted.",
+    does: "Gives a member's peers time to receive a message from it, before the member is restarted.",
   },
 });

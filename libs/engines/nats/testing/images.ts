@@ -13,7 +13,7 @@ export const images: ImageRecipe[] = Object.entries(servers.releases).map(
   }),
 );
 
-export const currentImages: ImageRecipe[] = ['2.14.5'].map((version) => ({
+export const currentImages: ImageRecipe[] = ['2.14.10'].map((version) => ({
   reference: `docker.io/library/nats:${version}-alpine`,
   debian: { release: 'bookworm', packages: ['base-files'] },
   go: { '/usr/local/bin/nats-server': `github.com/nats-io/nats-server/v2@v${version}` },

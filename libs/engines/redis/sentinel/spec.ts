@@ -18,7 +18,7 @@ export const sentinel = z
       })
       .optional()
       .describe(
-        'Requires clients to log in to Sentinel. Without it, they need no login, and any is accepted.',
+        'Requires clients to log in to Sentinel. If unset, no login is needed, and any login is accepted.',
       ),
     resources: passedOn.optional().describe('Requests and limits of the container sentinel.'),
   })

@@ -217,10 +217,10 @@ spec:
                       properties:
                         does:
                           type: string
-                          description: What Quorate then does.
+                          description: What Quorate does if you accept the loss.
                         loses:
                           type: string
-                          description: What that discards.
+                          description: The data that is discarded if you accept the loss.
                       required:
                         - does
                         - loses

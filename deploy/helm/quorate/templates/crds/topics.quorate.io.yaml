@@ -125,7 +125,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "Ready: the cluster has it as specified."
+                        description: "Ready: the resource is applied in the cluster as specified."
                       status:
                         type: string
                         enum:
@@ -160,7 +160,7 @@ spec:
                   description: The name in the database.
                   type: string
                 allowedRights:
-                  description: The rights that a User has by the allow of its tenant, or by another namespace's sharedWith.
+                  description: The rights that a User gets from "allow" in spec.tenants, or from another namespace's sharedWith.
                   type: array
                   items:
                     type: string
