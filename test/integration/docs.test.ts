@@ -98,7 +98,9 @@ describe('documentation', () => {
   });
 
   test('every database has a page, and a row in the table of features', () => {
-    const [readme = '', table = ''] = ['README.md', 'docs/reference/databases.md'].map((path) => readFileSync(path, 'utf8'));
+    const [readme = '', table = ''] = ['README.md', 'docs/reference/databases.md'].map((path) =>
+      readFileSync(path, 'utf8'),
+    );
     const rows = [...table.matchAll(/^\| \[[^\]]+\]\(\.\.\/engines\/([^)]+)\.md\)/gm)].map(
       ([, page]) => page,
     );
