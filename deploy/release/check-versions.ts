@@ -1,33 +1,20 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { parse } from 'yaml';
-import { versions } from '../../libs/engines/versions.ts';
-import { patchFindings, type Spelling, seriesFindings } from './newer-versions.ts';
+import { officialImages, versions } from '../../libs/engines/versions.ts';
+import { patchFindings, seriesFindings } from './newer-versions.ts';
 
 /** `npm run release:versions`: asks the registries whether the default versions are current, and exits with 1 if not. It needs skopeo. */
 
 const alpine = { suffix: '-alpine' };
-
-/** Valkey has no default. */
-const images: Record<Exclude<keyof typeof versions, 'valkey'>, [repository: string, spelling?: Spelling]> = {
-  etcd: ['quay.io/coreos/etcd', { prefix: 'v' }],
-  redis: ['docker.io/library/redis'],
-  postgres: ['docker.io/library/postgres'],
-  mysql: ['docker.io/library/mysql'],
-  mongodb: ['docker.io/library/mongo'],
-  zookeeper: ['docker.io/library/zookeeper'],
-  kafka: ['docker.io/apache/kafka'],
-  cassandra: ['docker.io/library/cassandra'],
-  nats: ['docker.io/library/nats', alpine],
-};
 
 const tagsOf = (repository: string): string[] =>
   JSON.parse(
     execFileSync('skopeo', ['list-tags', `docker://${repository}`], { encoding: 'utf8', maxBuffer: 2 ** 26 }),
   ).Tags;
 
-const ofEngines = Object.entries(images).flatMap(([name, [repository, spelling = {}]]) => {
-  const [known, tags] = [versions[name as keyof typeof images], tagsOf(repository)];
+const ofEngines = Object.entries(officialImages).flatMap(([name, { repository, ...spelling }]) => {
+  const [known, tags] = [versions[name as keyof typeof officialImages], tagsOf(repository)];
   const findings = [
     ...patchFindings(known.default, tags, spelling),
     ...seriesFindings(known, tags, spelling),

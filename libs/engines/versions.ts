@@ -135,5 +135,18 @@ export const versions = {
   },
 } satisfies Record<string, Versions>;
 
+/** Where the tags of the default versions are, and what a tag has before or after the version. */
+export const officialImages = {
+  etcd: { repository: 'quay.io/coreos/etcd', prefix: 'v' },
+  redis: { repository: 'docker.io/library/redis' },
+  postgres: { repository: 'docker.io/library/postgres' },
+  mysql: { repository: 'docker.io/library/mysql' },
+  mongodb: { repository: 'docker.io/library/mongo' },
+  zookeeper: { repository: 'docker.io/library/zookeeper' },
+  kafka: { repository: 'docker.io/apache/kafka' },
+  cassandra: { repository: 'docker.io/library/cassandra' },
+  nats: { repository: 'docker.io/library/nats', suffix: '-alpine' },
+};
+
 /** The JMX exporter has no image of its own. This one has its agent in /opt/prometheus-jmx-exporter. */
 export const jmxImage = 'quay.io/strimzi/kafka:1.2.0-kafka-4.3.1';
