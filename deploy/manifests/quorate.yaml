@@ -2054,7 +2054,7 @@ spec:
                       secretKey:
                         description: The key of the password in that Secret. Defaults to "password".
                         type: string
-                        pattern: ^[-._a-zA-Z0-9]{1,253}$
+                        pattern: ^[\w.-]{1,253}$
                       externalPassword:
                         description: Another tool, such as Vault, sets the password in the database. Quorate manages only the rights,
                           and the binding has no password.
@@ -5951,7 +5951,7 @@ spec:
                       secretKey:
                         description: The key of the password in that Secret. Defaults to "password".
                         type: string
-                        pattern: ^[-._a-zA-Z0-9]{1,253}$
+                        pattern: ^[\w.-]{1,253}$
                       externalPassword:
                         description: Another tool, such as Vault, sets the password in the database. Quorate manages only the rights,
                           and the binding has no password.
@@ -7295,7 +7295,7 @@ spec:
                       secretKey:
                         description: The key of the password in that Secret. Defaults to "password".
                         type: string
-                        pattern: ^[-._a-zA-Z0-9]{1,253}$
+                        pattern: ^[\w.-]{1,253}$
                       externalPassword:
                         description: Another tool, such as Vault, sets the password in the database. Quorate manages only the rights,
                           and the binding has no password.
@@ -9412,7 +9412,7 @@ spec:
                       secretKey:
                         description: The key of the password in that Secret. Defaults to "password".
                         type: string
-                        pattern: ^[-._a-zA-Z0-9]{1,253}$
+                        pattern: ^[\w.-]{1,253}$
                       externalPassword:
                         description: Another tool, such as Vault, sets the password in the database. Quorate manages only the rights,
                           and the binding has no password.
@@ -9632,7 +9632,7 @@ spec:
                               maxLength: 253
                             key:
                               type: string
-                              pattern: ^[-._a-zA-Z0-9]{1,253}$
+                              pattern: ^[\w.-]{1,253}$
                               description: The key with the SQL.
                           required:
                             - key
@@ -12621,7 +12621,7 @@ spec:
                       secretKey:
                         description: The key of the password in that Secret. Defaults to "password".
                         type: string
-                        pattern: ^[-._a-zA-Z0-9]{1,253}$
+                        pattern: ^[\w.-]{1,253}$
                       externalPassword:
                         description: Another tool, such as Vault, sets the password in the database. Quorate manages only the rights,
                           and the binding has no password.
@@ -12839,7 +12839,7 @@ spec:
                               maxLength: 253
                             key:
                               type: string
-                              pattern: ^[-._a-zA-Z0-9]{1,253}$
+                              pattern: ^[\w.-]{1,253}$
                               description: The key with the SQL.
                           required:
                             - key
@@ -12898,7 +12898,7 @@ spec:
                         maxLength: 253
                       key:
                         type: string
-                        pattern: ^[-._a-zA-Z0-9]{1,253}$
+                        pattern: ^[\w.-]{1,253}$
                         description: The key with the SQL.
                     required:
                       - key
@@ -14770,7 +14770,7 @@ spec:
                       secretKey:
                         description: The key of the password in that Secret. Defaults to "password".
                         type: string
-                        pattern: ^[-._a-zA-Z0-9]{1,253}$
+                        pattern: ^[\w.-]{1,253}$
                       rotation:
                         description: Any text, such as a date. Each new value generates a new password.
                         type: string
@@ -17207,7 +17207,7 @@ spec:
                 secretKey:
                   description: The key of the password in that Secret. Defaults to "password".
                   type: string
-                  pattern: ^[-._a-zA-Z0-9]{1,253}$
+                  pattern: ^[\w.-]{1,253}$
                   maxLength: 2048
                 externalPassword:
                   description: Another tool, such as Vault, sets the password in the database. Quorate manages only the rights,

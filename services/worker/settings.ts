@@ -58,6 +58,12 @@ export const workerSettings = settings.extend({
       "Quorate's own image, used for backup pods. Defaults to `quorate` at this version. The Helm chart sets it " +
         "to the worker's image. If the value is that default name, the worker reads the image and the pull secrets from its own pod.",
     ),
+  QUORATE_PUBLISHED_IMAGE: z
+    .string()
+    .optional()
+    .describe(
+      'Set in a published image, to the name that it was published under. If QUORATE_IMAGE has that value, backup pods get the image that the worker itself runs, such as a copy in your own registry.',
+    ),
   QUORATE_IMAGE_PULL_SECRETS: z
     .string()
     .optional()

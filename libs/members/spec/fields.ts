@@ -98,12 +98,14 @@ export const refuseSettings =
     }
   };
 
-export const keyName = z
-  .string()
-  .regex(/^[-._a-zA-Z0-9]{1,253}$/, 'must be a key of a Secret or a ConfigMap');
+export const keyName = z.string().regex(/^[\w.-]{1,253}$/, 'must be a key of a Secret or a ConfigMap');
 
-/** Each kind describes whose password this is. */
-export const secretKey = keyName.optional().describe('The key of that Secret, in place of "password".');
+/** Each kind describes whose password this is. Its pattern equals that of `keyName`, in the spelling that the CRDs were released with. */
+export const secretKey = z
+  .string()
+  .regex(/^[-._a-zA-Z0-9]{1,253}$/, 'must be a key of a Secret')
+  .optional()
+  .describe('The key of that Secret, in place of "password".');
 
 export const password = z.object({
   secret: z

@@ -251,7 +251,7 @@ spec:
                       secretKey:
                         description: The key of the password in that Secret. Defaults to "password".
                         type: string
-                        pattern: ^[-._a-zA-Z0-9]{1,253}$
+                        pattern: ^[\w.-]{1,253}$
                       externalPassword:
                         description: Another tool, such as Vault, sets the password in the database. Quorate manages only the rights,
                           and the binding has no password.
@@ -471,7 +471,7 @@ spec:
                               maxLength: 253
                             key:
                               type: string
-                              pattern: ^[-._a-zA-Z0-9]{1,253}$
+                              pattern: ^[\w.-]{1,253}$
                               description: The key with the SQL.
                           required:
                             - key

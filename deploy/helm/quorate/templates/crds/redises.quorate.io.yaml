@@ -209,7 +209,7 @@ spec:
                       secretKey:
                         description: The key of the password in that Secret. Defaults to "password".
                         type: string
-                        pattern: ^[-._a-zA-Z0-9]{1,253}$
+                        pattern: ^[\w.-]{1,253}$
                       rotation:
                         description: Any text, such as a date. Each new value generates a new password.
                         type: string
