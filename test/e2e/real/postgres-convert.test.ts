@@ -23,7 +23,6 @@ const moved = sideOf(seen, 'shop-cluster');
 
 const crds = join(await goSourceOf('github.com/cloudnative-pg/cloudnative-pg@v1.28.0'), 'config/crd/bases');
 await stage.kubectl('apply', '--server-side', '--filename', crds);
-after(() => stage.kubectl('delete', '--filename', crds));
 await stage.kubectl('wait', '--for=condition=Established', '--filename', crds);
 
 const logins = {
@@ -80,6 +79,7 @@ const old = [
 describe('a move from CloudNativePG', { concurrency: 1 }, () => {
   const phase = sequentialPhases();
   let address = '';
+  after(() => stage.kubectl('delete', '--filename', crds));
 
   phase('the old cluster has data', async () => {
     const { certificate, key } = await createLocalServer(new Date());
