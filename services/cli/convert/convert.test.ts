@@ -262,16 +262,16 @@ test('what cannot be converted is refused with its cause', async () => {
 
 test('a live namespace is asked for the versions that it serves, and a refusal is no empty list', async () => {
   const input = await inputOf('strimzi');
-  const kubeFailing = (code: 'KUBE_CRD_MISSING' | 'KUBE_FORBIDDEN') =>
+  const kubeFailing = (code: 'KUBE_REFUSED' | 'KUBE_FORBIDDEN', status: number) =>
     ({
       async list({ version, kind }) {
-        if (version !== 'v1beta2') throw new QuorateError(code, kind);
+        if (version !== 'v1beta2') throw new QuorateError(code, kind, { status });
         return { items: input.filter((each) => each.kind === kind) };
       },
     }) as ReadableKube;
   assert.equal(
-    converted(await readLive(kubeFailing('KUBE_CRD_MISSING'), 'streams')).text,
+    converted(await readLive(kubeFailing('KUBE_REFUSED', 404), 'streams')).text,
     converted(input).text,
   );
-  await assert.rejects(readLive(kubeFailing('KUBE_FORBIDDEN'), 'streams'));
+  await assert.rejects(readLive(kubeFailing('KUBE_FORBIDDEN', 403), 'streams'));
 });

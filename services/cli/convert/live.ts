@@ -15,7 +15,7 @@ async function listKind(
       const { items } = await kube.list({ group, version, kind, plural, namespaced: true }, { namespace });
       return items.map((item) => ({ ...item, apiVersion: `${group}/${version}`, kind }));
     } catch (error) {
-      if (!isError(error, 'KUBE_CRD_MISSING')) throw error;
+      if (!isError(error, 'KUBE_REFUSED') || error.fields['status'] !== 404) throw error;
     }
   return [];
 }

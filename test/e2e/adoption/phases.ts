@@ -173,6 +173,11 @@ function adoptionPhases(seen: Seen, engine: string, shape: Shape): void {
       const next = watched.pods(name).find((pod) => !isPrimary(pod))?.metadata.name ?? '';
       await stage.feed('annotate', resource(), `quorate.io/switchover-to=${next}`);
       await waitFor('it has switched over', () => watched.pods(name).find(isPrimary)?.metadata.name === next);
+      // The label moves before the former primary has rejoined, and until then no failover is possible.
+      await waitFor(
+        'the switchover is done',
+        () => !resource().metadata.annotations?.['quorate.io/switchover-to'],
+      );
       await application.verify();
       console.log(`${chart}: the switchover paused writes for ${application.takePause()}`);
     });
