@@ -77,7 +77,8 @@ export function nextStatus(
   const outage = wanted && planned?.health && lastingOutage(current, wanted as ClusterStatus, nowIso);
   for (const { condition: each, by } of asked)
     set(each.type === 'Degraded' && each.status === 'False' ? (outage ?? each) : each, by);
-  for (const each of readinessOf(conditions, (wanted ?? rest)['state'] === 'Failed')) set(each, last);
+  const { state, operations } = (wanted ?? rest) as { state?: string; operations?: OperationStatus[] };
+  for (const each of readinessOf(conditions, state === 'Failed', operations)) set(each, last);
   const observedGeneration = last.resource?.generation;
   const { processes: _, ...health } = planned?.health ?? {};
   const failovers = saying.reduce(nextFailovers, current.failovers);

@@ -54,6 +54,15 @@ test('Argo CD waits for a resource without a status, and shows a paused one as s
   assert.equal(await argoHealth({ spec: { paused: true }, status: { observedGeneration: 1 } }), 'Suspended');
 });
 
+test('a cluster whose members are all ready is not Ready until its switchover is over', () => {
+  const holding = (operation: object) =>
+    readinessOf(conditionsIn('Available=True Recovering=False'), false, [
+      { reason: 'Switchover', class: 'change', ...operation },
+    ]).flatMap(({ type, status, reason }) => (status === 'True' ? `${type} ${reason}` : []));
+  assert.deepEqual(holding({}), ['Reconciling Switchover']);
+  assert.deepEqual(holding({ waitsFor: 'paused' }), ['Ready Reconciled']);
+});
+
 test('a Ready that the kind defines itself is kept', () => {
   const [ready, reconciling] = readinessOf(conditionsIn('Ready=True Scaling=True'), false);
   assert.deepEqual([ready?.status, ready?.reason, reconciling?.status], ['True', 'Ready', 'True']);

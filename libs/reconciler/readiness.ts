@@ -1,8 +1,9 @@
 import type { Condition, ConditionType, Reason } from './contract.ts';
+import type { OperationStatus } from './operations.ts';
 
 /**
  * The conditions Ready, Reconciling and Stalled, by which kstatus, Flux and `kubectl wait` judge any resource. They
- * summarize its other conditions. Pure.
+ * summarize its other conditions and `status.operations`. Pure.
  */
 
 type Sign = [type: ConditionType, status: Condition['status']];
@@ -25,21 +26,31 @@ const inProgress: Sign[] = [
   ['SpecApplied', 'False'],
 ];
 
+type Cause = Pick<Condition, 'reason' | 'message'>;
+
+/** Work that changes the members' roles. Every member may be ready meanwhile, so no condition shows it. */
+const roleChanges: Cause[] = [
+  { reason: 'Switchover', message: 'a switchover is in progress' },
+  { reason: 'ReplicaMoving', message: 'a replica is moving to another shard' },
+];
+
 /** `hasFailed`: a request such as a Restore has ended, and will never be Complete. */
-export function readinessOf(conditions: readonly Condition[], hasFailed: boolean): Condition[] {
+export function readinessOf(
+  conditions: readonly Condition[],
+  hasFailed: boolean,
+  operations: readonly OperationStatus[] = [],
+): Condition[] {
   const first = (signs: Sign[]): Condition | undefined =>
     signs.flatMap(([type, status]) =>
       conditions.filter((each) => each.type === type && each.status === status),
     )[0];
   const failure = first(stalled) ?? (hasFailed ? first(inProgress) : undefined);
+  const roleChange = roleChanges.find(({ reason }) =>
+    operations.some((each) => each.reason === reason && each.waitsFor === undefined),
+  );
   // kstatus reads Reconciling before Stalled, and would wait for a blocked resource until its timeout.
-  const work = failure || first([['Stopped', 'True']]) ? undefined : first(inProgress);
-  const from = (
-    type: ConditionType,
-    cause: Condition | undefined,
-    reason: Reason,
-    message: string,
-  ): Condition =>
+  const work = failure || first([['Stopped', 'True']]) ? undefined : (first(inProgress) ?? roleChange);
+  const from = (type: ConditionType, cause: Cause | undefined, reason: Reason, message: string): Condition =>
     cause
       ? { type, status: 'True', reason: cause.reason, message: cause.message }
       : { type, status: 'False', reason, message };

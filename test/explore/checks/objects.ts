@@ -25,6 +25,7 @@ export interface Seen {
     conditions?: Condition[];
     observedGeneration?: number;
     podIP?: string;
+    members?: { ready: string[] };
     blocked?: { action: string; loss?: string };
     recovery?: {
       pitrSince?: string;

@@ -58,7 +58,11 @@ export class Cluster {
     const [resources = [], pods = [], secrets = []] = await Promise.all(types.map((type) => this.list(type)));
     this.#see(resources.find(({ metadata }) => metadata.name === this.name));
     [this.pods, this.secrets] = [pods, secrets];
-    this.members = pods.filter(({ metadata }) => RegExp(`^${this.name}-\\d+$`).test(metadata.name));
+    this.members = pods.filter(({ metadata }) => this.isMember(metadata.name));
+  }
+
+  isMember(podName: string): boolean {
+    return RegExp(`^${this.name}-\\d+$`).test(podName);
   }
 
   /** What DNS would answer, as a hosts file. */

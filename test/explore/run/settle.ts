@@ -23,12 +23,16 @@ const steadyMs = 4000;
 async function whatIsPending({ cluster }: Run): Promise<string | undefined> {
   const requests = [...(await cluster.requests('Backup')), ...(await cluster.requests('Restore'))];
   const { resource, members } = cluster;
+  const hasPod = (name: string): boolean => members.some(({ metadata }) => metadata.name === name);
   if (!isCurrent(resource)) return 'its status is not about the present spec';
   const wrong = [
     ...['Blocked', 'Reconciling'].filter((type) => isTrue(resource, type)),
     ...['Ready', 'SpecApplied'].filter((type) => !isTrue(resource, type)),
   ].map((type) => conditionOf(resource, type))[0];
   if (wrong) return `${wrong.type}=${wrong.status} ${wrong.reason}: ${wrong.message}`;
+  // On a busy machine, the status may be older than the deletion of a pod.
+  const gone = resource?.status?.members?.ready.find((name) => cluster.isMember(name) && !hasPod(name));
+  if (gone) return `the status lists ${gone} as ready, but it has no pod`;
   const late =
     members.find((pod) => !isTrue(pod, 'Ready') || pod.metadata.deletionTimestamp) ??
     requests.find((request) => !isTrue(request, 'Complete') && !hasFailed(request));
