@@ -1,5 +1,5 @@
 import { readdirSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, posix } from 'node:path';
 import { version } from '../../libs/service/version.ts';
 import { digestOf } from '../image/oci.ts';
 
@@ -9,6 +9,9 @@ export const assetName = (ending: string): string => `quorate-${version}${ending
 
 /** The name in the repository's own chart and manifests, in full. No registry has it. */
 export const unpublished = 'docker.io/library/quorate';
+
+/** Where the chart is published: in `charts`, beside the repository of the image. */
+export const chartsBeside = (repository: string): string => `oci://${posix.dirname(repository)}/charts`;
 
 /** Why this is no repository of an image, if it is none. */
 export const repositoryProblem = (repository: string): string | undefined =>

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
-import { posix } from 'node:path';
 import { version } from '../../libs/service/version.ts';
+import { chartsBeside } from './assets.ts';
 
 /** `node deploy/release/notes.ts TAG IMAGE URL`: checks that TAG is this version's, and prints the release notes. URL is the repository's. */
 
@@ -26,6 +26,6 @@ console.log(`${highlights.trim().replaceAll(/\]\((?!https?:)/g, `](${files}/`)}
 Read [the changelog](${files}/CHANGELOG.md) before you upgrade. To install:
 
 \`\`\`sh
-helm install quorate oci://${posix.dirname(repository ?? '')}/charts/quorate --version ${version} --namespace quorate --create-namespace
+helm install quorate ${chartsBeside(repository ?? '')}/quorate --version ${version} --namespace quorate --create-namespace
 npm install --global ${url}/releases/download/${tag}/quorate-${version}.tgz
 \`\`\``);

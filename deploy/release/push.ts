@@ -2,11 +2,11 @@ import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, posix } from 'node:path';
+import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { messageOf } from '../../libs/errors/catalogue.ts';
 import { version } from '../../libs/service/version.ts';
-import { assetName, repositoryProblem, writeChecksums } from './assets.ts';
+import { assetName, chartsBeside, repositoryProblem, writeChecksums } from './assets.ts';
 
 const usage = `usage: npm run release:push -- [--plain-http HOST:PORT] DIR IMAGE
 
@@ -70,7 +70,7 @@ async function push(folder: string, repository: string, plainHttp: string | unde
       `--dest-tls-verify=${!plainHttp}`,
     ];
     run('skopeo', ...copy, `oci:${layout}`, `docker://${target}:${version}`);
-    run('helm', 'push', chart, `oci://${posix.dirname(target)}/charts`, `--plain-http=${Boolean(plainHttp)}`);
+    run('helm', 'push', chart, chartsBeside(target), `--plain-http=${Boolean(plainHttp)}`);
     return digest;
   } finally {
     rmSync(layout, { recursive: true });

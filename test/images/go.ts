@@ -4,8 +4,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 
-const go = (cwd: string, ...args: string[]) =>
-  promisify(execFile)('go', args, { cwd, env: { ...process.env, CGO_ENABLED: '0' } });
+/** Runs `go` without cgo, and returns its output. */
+export async function go(cwd: string, ...args: string[]): Promise<string> {
+  const env = { ...process.env, CGO_ENABLED: '0' };
+  return (await promisify(execFile)('go', args, { cwd, env })).stdout.trim();
+}
 
 /**
  * Compiles programs from their upstream Go modules into an image: path in the image → `package@version`. Go verifies
@@ -35,7 +38,7 @@ export interface GoModule {
 
 /** Downloads `PATH@VERSION`, and returns the folder of its source. */
 export async function goSourceOf(module: string): Promise<string> {
-  return JSON.parse((await go(tmpdir(), 'mod', 'download', '-json', module)).stdout).Dir;
+  return JSON.parse(await go(tmpdir(), 'mod', 'download', '-json', module)).Dir;
 }
 
 /** Compiles programs into `folder`, with the dependencies that their own module pins. */

@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { isError, QuorateError } from '../../errors/catalogue.ts';
+import { QuorateError } from '../../errors/catalogue.ts';
 import type { WatchableKube } from '../../kube/client.ts';
+import { isNotFound } from '../../kube/failure.ts';
 import { labels, resourceTypes } from '../../kube/object.ts';
 import { watchObjects } from '../../kube/watch.ts';
 import type { Engine } from '../../reconciler/contract.ts';
@@ -63,7 +64,7 @@ export async function readClusters(
     try {
       state.resource(engine, { type: 'listed', items: (await kube.list(typeOf(engine), within)).items });
     } catch (error) {
-      if (!isNotServed(error)) throw error;
+      if (!isNotFound(error)) throw error;
     }
   });
   const pods = kube.list(resourceTypes.pod, { ...within, labels: managedPods });
@@ -100,12 +101,10 @@ async function isServed(kube: WatchableKube, engine: Engine, signal: AbortSignal
     await kube.list(typeOf(engine), { signal });
     return true;
   } catch (error) {
-    if (isNotServed(error) || (error instanceof QuorateError && error.retryable)) return false;
+    if (isNotFound(error) || (error instanceof QuorateError && error.retryable)) return false;
     throw error;
   }
 }
-
-const isNotServed = (error: unknown) => isError(error, 'KUBE_REFUSED') && error.fields['status'] === 404;
 
 const typeOf = ({ resource }: Engine) => ({
   group: resource.group,

@@ -1,4 +1,4 @@
-import { isError } from '../../errors/catalogue.ts';
+import { isNotFound } from '../../kube/failure.ts';
 import type { KubeObject } from '../../kube/object.ts';
 import type { Answer, ObserveContext } from '../../reconciler/contract.ts';
 import { answer } from '../facts/answer.ts';
@@ -68,7 +68,7 @@ export async function listResources(
   const lists = scopes.map((scope) =>
     kube.list(typeOf(kind), { ...scope, keep, signal }).catch((error: unknown) => {
       // The CRD is not installed.
-      if (isError(error, 'KUBE_REFUSED') && error.fields['status'] === 404) return { items: [] };
+      if (isNotFound(error)) return { items: [] };
       throw error;
     }),
   );

@@ -1,5 +1,6 @@
 import { isError, messageOf } from '../../errors/catalogue.ts';
 import { resourceTypeOf } from '../../kube/definition.ts';
+import { isNotFound } from '../../kube/failure.ts';
 import type { ActContext, StepAction, StepOutcome } from '../../reconciler/contract.ts';
 import type { Deletion, Origin, Report } from '../facts/tenants.ts';
 import type { Rules } from '../rules.ts';
@@ -15,8 +16,7 @@ const concurrency = 8;
 
 /** The resource has changed or is gone, which triggers another reconcile. */
 function unlessOutdated(error: unknown): void {
-  const isGone = isError(error, 'KUBE_REFUSED') && error.fields['status'] === 404;
-  if (!isGone && !isError(error, 'KUBE_CONFLICT')) throw error;
+  if (!isNotFound(error) && !isError(error, 'KUBE_CONFLICT')) throw error;
 }
 
 async function write(report: Report, nowMs: number, { kube, signal }: ActContext): Promise<void> {

@@ -1,5 +1,5 @@
 import { X509Certificate } from 'node:crypto';
-import { isError } from '../../errors/catalogue.ts';
+import { isNotFound } from '../../kube/failure.ts';
 import { type KubeCondition, type KubeObject, resourceTypes } from '../../kube/object.ts';
 import type { Answer, ObserveContext } from '../../reconciler/contract.ts';
 import { digest } from '../../reconciler/digest.ts';
@@ -89,7 +89,7 @@ async function readIssuance(
   const { certificate: type, certificateRequest } = resourceTypes;
   const certificate = await kube.get(type, namespace, name, signal).catch((error: unknown) => {
     // For a missing object, the API server sends its own status.
-    if (isError(error, 'KUBE_REFUSED') && error.fields['status'] === 404) return 'unserved' as const;
+    if (isNotFound(error)) return 'unserved' as const;
     throw error;
   });
   if (certificate === 'unserved') return certificate;

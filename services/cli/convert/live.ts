@@ -1,5 +1,5 @@
 import { operators } from '../../../libs/engines/other-operators.ts';
-import { isError } from '../../../libs/errors/catalogue.ts';
+import { isNotFound } from '../../../libs/kube/failure.ts';
 import type { ReadableKube } from '../../../libs/kube/kube.ts';
 import type { KubeObject } from '../../../libs/kube/object.ts';
 import type { Kind } from '../../../libs/members/convert/operator.ts';
@@ -15,7 +15,7 @@ async function listKind(
       const { items } = await kube.list({ group, version, kind, plural, namespaced: true }, { namespace });
       return items.map((item) => ({ ...item, apiVersion: `${group}/${version}`, kind }));
     } catch (error) {
-      if (!isError(error, 'KUBE_REFUSED') || error.fields['status'] !== 404) throw error;
+      if (!isNotFound(error)) throw error;
     }
   return [];
 }

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { isError } from '../../../errors/catalogue.ts';
+import { isNotFound } from '../../../kube/failure.ts';
 import { type KubeObject, refersTo, resourceTypes } from '../../../kube/object.ts';
 import type { ObserveContext } from '../../../reconciler/contract.ts';
 import { digest } from '../../../reconciler/digest.ts';
@@ -93,9 +93,7 @@ export const installSnapshotApi =
 
 /** `null` without the API. A missing object is no error, so a 404 is about its kind. */
 export const ifServed = <Value>(request: Promise<Value>): Promise<Value | null> =>
-  request.catch((error: unknown) =>
-    isError(error, 'KUBE_REFUSED') && error.fields['status'] === 404 ? null : Promise.reject(error),
-  );
+  request.catch((error: unknown) => (isNotFound(error) ? null : Promise.reject(error)));
 
 type Reading = Pick<ObserveContext, 'kube' | 'key' | 'signal'>;
 

@@ -1,5 +1,6 @@
 import { isError } from '../../../errors/catalogue.ts';
 import { resourceTypeOf } from '../../../kube/definition.ts';
+import { isNotFound } from '../../../kube/failure.ts';
 import { type KubeObject, type ResourceType, resourceTypes } from '../../../kube/object.ts';
 import { type ActContext, labelsOf, type StepAction } from '../../../reconciler/contract.ts';
 import { sortedJson } from '../../../reconciler/digest.ts';
@@ -72,11 +73,7 @@ export const inheritMetadata =
       const patch = { metadata: { uid: metadata.uid, labels, annotations } };
       await kube.patch(type, key.namespace, metadata.name, patch, signal).catch((error) => {
         // Its replacement is created with them.
-        if (
-          !isError(error, 'KUBE_CONFLICT') &&
-          !(isError(error, 'KUBE_REFUSED') && error.fields['status'] === 404)
-        )
-          throw error;
+        if (!isError(error, 'KUBE_CONFLICT') && !isNotFound(error)) throw error;
       });
     }
     const patch = { metadata: { uid, annotations: { [inheritedAnnotation]: sortedJson(wanted) } } };

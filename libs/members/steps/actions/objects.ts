@@ -1,4 +1,5 @@
 import { isError, messageOf, QuorateError } from '../../../errors/catalogue.ts';
+import { isNotFound } from '../../../kube/failure.ts';
 import { controllerOf, type KubeObject, labels, resourceTypes } from '../../../kube/object.ts';
 import type { ActContext, StepOutcome } from '../../../reconciler/contract.ts';
 import { kindName } from '../../names.ts';
@@ -235,8 +236,7 @@ export async function patchSeen(
   } catch (error) {
     if (isError(error, 'KUBE_CONFLICT'))
       return { outcome: 'moved', detail: 'it was replaced by another object' };
-    if (isError(error, 'KUBE_REFUSED') && error.fields['status'] === 404)
-      return { outcome: ifGone, detail: 'it is gone' };
+    if (isNotFound(error)) return { outcome: ifGone, detail: 'it is gone' };
     throw error;
   }
 }
