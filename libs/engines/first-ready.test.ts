@@ -22,6 +22,16 @@ async function assertDoneWhenReady(cluster: ReturnType<typeof applied>): Promise
 for (const name of allSimulated)
   test(`${name}: a new cluster is done when it is first Ready`, () => assertDoneWhenReady(applied(name)));
 
+for (const name of allSimulated)
+  test(`${name}: the status of a new cluster names no field as changed`, async () => {
+    const messages: string[] = [];
+    await simulated(name).until('it rests', ({ status, steps, reason }) => {
+      messages.push(...(status?.conditions ?? []).map(({ message }) => message));
+      return reason === 'Healthy' && steps.length === 0;
+    });
+    assert.deepEqual(messages.filter((message) => message.includes('changed since')), []);
+  });
+
 const kubernetesSteps = /^(apply(Budget|Service)|keepPassword|noteBegun|recordNotes|setLabels|takeClaim)$/;
 
 /** The steps on the servers that are planned while the status says that all is done. */

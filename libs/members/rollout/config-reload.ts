@@ -38,6 +38,13 @@ const settingsIn = (text: string): string =>
     .filter((line) => !line.startsWith('#'))
     .join('\n');
 
+/** The pod has the settings of the spec, and lacks only newer cluster state, which it gets without a restart. */
+export function lacksOnlyState(world: World, pod: PodFact): boolean {
+  const text = world.template.config?.text;
+  if (text === undefined || text === pod.config) return false;
+  return settingsIn(text) === settingsIn(pod.config ?? '') && canReloadConfig(world, pod);
+}
+
 /** The pod's container has failed and is about to restart. It reads the config at that start. */
 export const hasExited = ({ hindrance }: PodFact): boolean =>
   hindrance?.reason === 'ContainerFailing' && hindrance.runsSinceMs === null;

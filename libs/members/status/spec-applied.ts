@@ -4,6 +4,7 @@ import { mountingBackup } from '../backup/mounted.ts';
 import { memberNumber } from '../names.ts';
 import { externalPath, whyNotExposed } from '../network/external-services.ts';
 import { pvcSizeOf } from '../objects/made-with.ts';
+import { lacksOnlyState } from '../rollout/config-reload.ts';
 import { differingFields } from '../rollout/differences.ts';
 import { clientGraceOf } from '../situations/tls.ts';
 import { viewsOf } from '../storage/extra-volumes/view.ts';
@@ -21,11 +22,17 @@ import type { World } from '../world.ts';
 export function specApplied(world: World, advice: string, unused: string[] = []): Condition {
   const podsByOutdatedField = new Map<string, string[]>();
   const whyUnexposed = new Set<string>();
+  const behind: string[] = [];
   for (const pod of world.pods.filter(({ deleting }) => !deleting)) {
     const number = memberNumber(world.cluster.name, pod.name) ?? 0;
     const why = whyNotExposed(world, number);
     if (why) whyUnexposed.add(why);
-    const fields = differingFields(world, pod);
+    // The user has edited no setting then, so the message must not name `spec.config`.
+    const isBehind = lacksOnlyState(world, pod);
+    if (isBehind) behind.push(pod.name);
+    const fields = differingFields(world, pod).filter(
+      (path) => !isBehind || path !== world.template.config?.path,
+    );
     for (const path of new Set([...fields, ...(why ? [externalPath] : [])]))
       podsByOutdatedField.set(path, [...(podsByOutdatedField.get(path) ?? []), pod.name]);
   }
@@ -50,6 +57,10 @@ export function specApplied(world: World, advice: string, unused: string[] = [])
   if (access) return { type, status: 'False', ...access };
   const pending = podsByOutdatedField.size === 0 && world.rules.extraEndpoints?.whyPending(world);
   if (pending) return { type, status: 'False', reason: 'ListenerPending', message: pending };
+  if (podsByOutdatedField.size === 0 && behind.length > 0) {
+    const message = `${behind.join(', ')} must still reload the configuration, which needs no restart`;
+    return { type, status: 'False', reason: 'PodsOlder', message };
+  }
   if (podsByOutdatedField.size === 0) {
     const message = ['all members match the spec.', ...unusedNotes].join(' ').replace(/\.$/, '');
     return { type, status: 'True', reason: 'AsAsked', message };
