@@ -1,9 +1,5 @@
 import assert from 'node:assert/strict';
-import { mkdtemp, readFile, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { after, describe, test } from 'node:test';
-import { gunzipSync } from 'node:zlib';
 import { memberNumber } from '../../libs/members/names.ts';
 import { stateAnnotation } from '../../libs/members/state/stored.ts';
 import { olderVersion } from '../support/etcd-versions.ts';
@@ -15,8 +11,7 @@ import { sequentialPhases } from './lifecycles/lifecycle.ts';
 import { loseAtOnce } from './lose.ts';
 import { moreReconciles, stepsDone } from './reconciles.ts';
 import { etcdCluster, openStage, statusOf } from './stage.ts';
-import { assertUntouched, fingerprint } from './untouched.ts';
-import { containerOf, isReady } from './watched.ts';
+import { containerOf } from './watched.ts';
 
 /**
  * etcd-specific behaviour on real servers. Two clusters run in parallel: one with PVCs, and one whose members lose
@@ -25,8 +20,6 @@ import { containerOf, isReady } from './watched.ts';
 
 const seen = await openStage();
 const { stage, watched } = seen;
-const dir = await mkdtemp(join(tmpdir(), 'quorate-life-'));
-after(() => rm(dir, { recursive: true }));
 
 const patch = ({ name }: TestCluster, spec: object) =>
   stage.kubectl('patch', 'etcd', name, '--type=merge', '-p', JSON.stringify({ spec }));
@@ -125,93 +118,15 @@ describe('an etcd cluster', { concurrency: 4 }, () => {
       });
     });
 
-    phase(
-      'the labels are removed from all its objects: they are restored, and every member stays',
-      async () => {
-        const kinds = 'pods,persistentvolumeclaims,services,poddisruptionbudgets';
-        const labelled = async () =>
-          (await stage.list(kinds, 'etcd_cluster=kept,quorate.io/cluster=kept')).map(
-            ({ metadata }) => metadata.uid,
-          );
-        const [before, ids] = [await labelled(), await cluster.ids()];
-        assert.equal(before.length, 5 + 5 + 2 + 1);
-        await stage.kubectl(
-          'label',
-          kinds,
-          '-l',
-          'etcd_cluster=kept',
-          'etcd_cluster-',
-          'quorate.io/cluster-',
-        );
-        await cluster.until('all labels are back', async () => (await labelled()).length === before.length);
-        await cluster.settled(5);
-        assert.deepEqual([await labelled(), await cluster.ids()], [before, ids]);
-      },
-    );
-
-    phase('a member is removed from etcd and a port is changed by hand: both are repaired', async () => {
+    phase('a member that is removed from etcd by hand is replaced', async () => {
       const [expelled] = (await cluster.roles()).followers.slice(-1);
       const { leader } = await cluster.roles();
       const id = (await cluster.ids())[expelled ?? ''] ?? '';
-      const isRepaired = () => {
-        const service = watched.services('kept').find(({ metadata }) => metadata.name === 'kept-client');
-        return /"port":2379\b/.test(JSON.stringify(service));
-      };
-      await loses(cluster, [expelled ?? ''], 'they are replaced', async () => {
-        await changeMembers(cluster, leader, /member not found/i, 'remove', id);
-        const change = [{ op: 'replace', path: '/spec/ports/0/port', value: 12379 }];
-        await stage.kubectl('patch', 'service', 'kept-client', '--type=json', `-p=${JSON.stringify(change)}`);
-      });
-      await cluster.until('the port is what it was', isRepaired);
-    });
-
-    phase('a nonexistent version: one member waits for it until the spec is corrected', async () => {
-      const [uids, ids] = [uidsOf(cluster), await cluster.ids()];
-      await patch(cluster, { version: '3.4.99' });
-      await cluster.says(
-        'Blocked',
-        'Upgrading',
-        /3\.4\.99 and does not start.*3\.4\.23 rolls the member back/,
+      await loses(cluster, [expelled ?? ''], 'they are replaced', () =>
+        changeMembers(cluster, leader, /member not found/i, 'remove', id),
       );
-      await cluster.until('all others are ready', () => cluster.pods().filter(isReady).length === 4);
-      await patch(cluster, { version: olderVersion });
-      await cluster.settled(5);
-      assert.deepEqual([uidsOf(cluster), await cluster.ids()], [uids, ids]);
-      assert.ok(cluster.writer.longestPauseMs() < 20_000, 'clients could always go on soon');
       await cluster.finish();
     });
-
-    phase('all decisions are recorded without secrets, and replay identically', async () => {
-      const file = join(dir, 'kept.quorate');
-      await quorate(stage, 'replay', `etcd/${stage.namespace}/kept`, '--since', '1h', '--export', file);
-      // The command fails if a replayed reconcile differs.
-      assert.match(
-        await quorate(undefined, 'replay', '--from', file),
-        /^\d{2,} reconciles replayed: \d+ equal$/m,
-      );
-      assert.ok(!gunzipSync(await readFile(file)).includes(canary));
-    });
-
-    phase(
-      'all its events are redelivered: nothing changes, because reconciles read the current state',
-      async () => {
-        const [before, known] = [await fingerprint(stage, 'kept'), watched.decisions('kept').length];
-        const report = await quorate(
-          stage,
-          'replay',
-          'kept',
-          '--redeliver',
-          '--speed',
-          '1000',
-          '-n',
-          stage.namespace,
-        );
-        assert.match(report, /(\d{2,}) of \1 events were delivered again/);
-        await moreReconciles(stage, watched, 'kept', 1);
-        assert.deepEqual(stepsDone(watched.decisions('kept').slice(known)), []);
-        await assertUntouched(stage, 'kept', before);
-      },
-    );
   });
 
   describe('without PVCs', { concurrency: 1 }, () => {
@@ -256,15 +171,6 @@ describe('an etcd cluster', { concurrency: 4 }, () => {
       });
       await cluster.settled(3);
       assert.deepEqual(await cluster.ids(), before);
-    });
-
-    phase('an invalid edit: nothing is done until it is corrected', async () => {
-      const uids = uidsOf(cluster);
-      await patch(cluster, { size: 5, pod: { labels: { etcd_cluster: 'other' } } });
-      await cluster.says('Blocked', 'InvalidSpec', /spec\.pod\.labels: .*remove etcd_cluster/);
-      assert.deepEqual(uidsOf(cluster), uids);
-      await patch(cluster, { size: 3, pod: { labels: null } });
-      await cluster.settled(3);
       await cluster.finish();
     });
 

@@ -16,7 +16,7 @@ import { type Application, mysqlApplication, redisApplication } from './sessions
 import { type LaggingService, laggingService } from './sessions/service.ts';
 import { openStage } from './stage.ts';
 
-/** Drivers with default settings follow every change of the primary. Pauses are reported, and not asserted. */
+/** Drivers with default settings follow the primary although kube-proxy lags. The explorer has the other changes of the primary. Pauses are reported, and not asserted. */
 
 const seen = await openStage({ servers: [mysqlServers, redisServers] });
 const { stage } = seen;
@@ -95,25 +95,13 @@ for (const [name, lifecycle] of Object.entries(lifecycles))
       application = await (name === 'mysql' ? mysqlApplication : redisApplication)(service.port, password);
     });
 
-    tell('a requested switchover', (t) => survives(t, request));
-
     tell('a switchover while kube-proxy is 4 s behind', async (t) => {
       service.lagMs = 4000;
       await survives(t, request);
       service.lagMs = 50;
     });
 
-    tell("a DBA's own switchover", (t) => survives(t, () => application.switchOver()));
-
-    tell('no switchover has lost a write', () => application.verify());
-
-    tell('a frozen primary thaws after its failover', (t) =>
-      survives(t, async (old) => {
-        await stage.node.signal([old], 'SIGSTOP');
-        await hasMovedFrom(old);
-        await stage.node.signal([old], 'SIGCONT');
-      }),
-    );
+    tell('the switchover has lost no write', () => application.verify());
 
     if (name === 'mysql')
       tell('a cluster that its standby has fenced ends its sessions', async () => {

@@ -22,6 +22,8 @@ interface Traits {
   ridesOutStalls?: true;
   /** `quorate switchover` takes it. */
   switchesOver?: true;
+  /** By docs/operations/tls.md, it loads a renewed certificate without a restart. `direct`: its port begins with a TLS handshake. */
+  reloadsCertificate?: 'direct' | 'negotiated';
   /** `quorate verify` can compare its members. */
   verifiesMembers?: true;
   /** By docs/operations/client-failover.md, its driver's waiter may take so much longer to leave a lost member. */
@@ -36,6 +38,7 @@ const small = { performance_schema: 'OFF', innodb_buffer_pool_size: '32M', max_c
 
 const traits: Record<string, Traits> = {
   etcd: {
+    reloadsCertificate: 'direct',
     switchesOver: true,
     verifiesMembers: true,
     config: {
@@ -45,6 +48,7 @@ const traits: Record<string, Traits> = {
     reported: ['quota-backend-bytes'],
   },
   postgres: {
+    reloadsCertificate: 'negotiated',
     switchesOver: true,
     verifiesMembers: true,
     uid: 999,
@@ -73,6 +77,7 @@ const traits: Record<string, Traits> = {
     reported: ['max_connections'],
   },
   redis: {
+    reloadsCertificate: 'direct',
     switchesOver: true,
     verifiesMembers: true,
     config: {

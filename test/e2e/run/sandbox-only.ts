@@ -4,7 +4,7 @@
  */
 export const sandboxOnly: string[] = [
   ...['plan', 'plan-settings', 'waves', 'pages', 'settings', 'mishaps', 'recover'],
-  ...['pitr', 'interrupted', 'initial-data', 'stores', 'etcd-full', 'redis-tls'],
+  ...['pitr', 'interrupted', 'initial-data', 'stores', 'etcd-full'],
   ...['images', 'major-version', 'pg-upgrade', 'postgres-cutover', 'postgres-workload', 'promotion'],
   ...['sessions', 'dead-clients', 'mysql-settings', 'mysql-source-archive', 'mongodb', 'mongodb-physical'],
   ...['postgres', 'postgres-peers', 'kafka', 'kafka-listeners', 'cassandra', 'cassandra-backups'],

@@ -10,8 +10,6 @@ export interface Application {
   hasWaiters?(): Promise<boolean>;
   /** Fails if an acknowledged write is missing. */
   verify(): Promise<void>;
-  /** As a DBA would, without Quorate. */
-  switchOver(): Promise<unknown>;
   /** As a promoted standby does to its source. Resolves when the server has ended that session. */
   fence?(): Promise<unknown>;
   close(): unknown;
@@ -32,7 +30,6 @@ export async function redisApplication(port: number): Promise<Application> {
     hasWaiters: async () =>
       (await writer.publish('news', '')) === 1 && /^blocked_clients:1/m.test(await writer.info('clients')),
     verify: async () => assert.ok(acknowledged <= Number(await writer.get('count'))),
-    switchOver: () => writer.failover(),
     close() {
       isOpen = false;
       for (const each of [writer, subscriber, popper]) each.disconnect();
@@ -60,13 +57,6 @@ export async function mysqlApplication(port: number, password: string): Promise<
       await Promise.all(inserts);
     },
     verify: async () => assert.ok(acknowledged <= Number(await one('SELECT COUNT(*) FROM shop.orders'))),
-    async switchOver() {
-      const id = await one(
-        "SELECT member_id FROM performance_schema.replication_group_members WHERE member_role = 'SECONDARY'",
-      );
-      // This session may be among those that end.
-      await pool.query(`SELECT group_replication_set_as_primary('${id}')`).catch(ignore);
-    },
     async fence() {
       const connection = await pool.getConnection();
       await connection.query(

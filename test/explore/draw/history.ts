@@ -165,6 +165,10 @@ function drawRound(drawing: Drawing): Step[] {
       () => drawTableRestore(drawing, ofPod),
     ],
     [1, () => [{ do: 'recreate' }, { do: 'compare' }]],
+    [
+      hasDisks && start['persistence'] !== false && 1,
+      () => [{ do: 'backup' }, { do: 'fail-restore' }, { do: 'compare' }],
+    ],
     [reaches.includes('pod') && start['persistence'] !== false && 2, () => drawDisaster(drawing)],
     [
       reaches.includes('nodes') && ['postgres', 'mysql'].includes(engine.name) && 1,
@@ -366,6 +370,7 @@ function drawOperation(drawing: Drawing): Step[] {
     [byHand.length > 0 && 4, () => [{ do: 'by-hand', name: random.pick(byHand), member: memberOf(random) }]],
     [3, () => [{ do: 'delete-secret', name: random.pick(secrets) }]],
     [hasOwnSecrets && 4, () => [{ do: 'renew-secret', name: random.pick(['own-tls', 'own-password']) }]],
+    [!('tls' in start) && 2, () => [{ do: 'age-certificate' }]],
     [hasOwnSecrets && 1, () => [{ do: 'damage-certificate' }]],
     [hasOwnSecrets && 3, () => [{ do: 'expire-certificate' }]],
     ['pod' in start && 2, () => [{ do: 'fail-sidecars' }]],

@@ -1,13 +1,15 @@
 import { existsSync } from 'node:fs';
-import { rename } from 'node:fs/promises';
+import { readdir, rename } from 'node:fs/promises';
 import { join } from 'node:path';
 import { resourceTypes } from '../../../libs/kube/object.ts';
 import { variableOf } from '../../kubernetes/nodes.ts';
+import { commandsIn } from '../checks/advice.ts';
 import { conditionOf, entriesOf, isCurrent, isTrue, type Seen } from '../checks/objects.ts';
 import { judgeWrites } from '../checks/writes.ts';
 import { merged } from '../engines.ts';
 import type { Run } from '../run/run.ts';
 import { copyName } from '../run/surroundings.ts';
+import { disk } from './faults.ts';
 import type { Operation } from './operation.ts';
 
 /** The latest Backup, if it completes. Amid faults it may fail. */
@@ -46,6 +48,26 @@ async function restoreInPlace(run: Run, flags: string): Promise<void> {
   run.hasWorkload = false;
   await run.command(`quorate restore ${cluster.key} --in-place ${flags} --confirm ${cluster.name} --no-wait`);
   round.restores += 1;
+}
+
+/** The condition `Complete` of a Restore, once it has this reason. */
+function untilRestoreIs(run: Run, name: string, reason: string): Promise<{ message?: string } | undefined> {
+  const read = async () => {
+    const restore = (await run.cluster.requests('Restore')).find(({ metadata }) => metadata.name === name);
+    const complete = conditionOf(restore, 'Complete');
+    return complete?.reason === reason ? complete : undefined;
+  };
+  return run.until(read, 300_000);
+}
+
+/** Moves everything on the PVC `backups` aside, until the faults end. */
+async function hideBackups(run: Run): Promise<void> {
+  const folder = await disk(run, 'path', 'backups');
+  if (!folder) throw new Error('the PVC backups has no volume');
+  for (const path of (await readdir(folder)).map((entry) => join(folder, entry))) {
+    await rename(path, `${path}.lost`);
+    run.round.remedies.push(() => rename(`${path}.lost`, path));
+  }
 }
 
 export const backups: Record<string, Operation> = {
@@ -108,6 +130,29 @@ export const backups: Record<string, Operation> = {
         round.before?.some((each) => each.metadata.name === metadata.name);
       if (!isAsked || cluster.members.some((pod) => isTrue(pod, 'Ready') && !isOld(pod)))
         round.mayLoseSince(backup.beganMs);
+    },
+  },
+  /** In place, from a backup that vanishes after it was verified. The Restore must fail, and its command must bring every write back. */
+  'fail-restore': {
+    reach: 'pod',
+    async run(run) {
+      const { cluster, round } = run;
+      const backup = await completeBackup(run);
+      if (!backup) return;
+      const name = `failed-${backup.name}`;
+      // The pause holds the restore between its check of the backup and its first member.
+      await cluster.patch({ spec: { paused: true } });
+      await restoreInPlace(run, `--name ${name} --backup ${backup.name}`);
+      round.restores += 1;
+      const isHeld = await untilRestoreIs(run, name, 'Replacing');
+      if (isHeld) await hideBackups(run);
+      await cluster.patch({ spec: { paused: null } });
+      const failed = isHeld && (await untilRestoreIs(run, name, 'RestoreFailed'));
+      const undo = commandsIn(failed?.message ?? '').at(-1);
+      if (!undo) return run.giveUp(`the Restore ${name} does not fail with a command that undoes it`);
+      await run.command(undo, { isPasted: true });
+      if (!(await untilRestoreIs(run, name, 'Undone'))) return run.giveUp(`${undo} does not undo it`);
+      return undefined;
     },
   },
   /** Into a new cluster, with `spec` laid over its own. It must have every write from before the backup, or with `name: pitr`, until now. */

@@ -1,3 +1,6 @@
+import type { KubeObject } from '../../../libs/kube/object.ts';
+import { forceRenewal, isPresentedBy } from '../../e2e/certificates.ts';
+import { stageAt } from '../../e2e/stage.ts';
 import type { Operation } from './operation.ts';
 
 /** Long enough for the kubelet to update the mounted Secret, and for the members to load it. */
@@ -34,6 +37,32 @@ export const secrets: Record<string, Operation> = {
       if (name === 'own-tls') return surroundings.issueCertificate();
       round.undisturbed = undefined;
       return surroundings.setPassword(name);
+    },
+  },
+  /** The certificate that Quorate has issued is about to expire. Quorate must renew it, and the members must present the new one. */
+  'age-certificate': {
+    async run(run) {
+      const { cluster, round, application } = run;
+      const { type, reloadsCertificate } = cluster.engine;
+      if (!cluster.secret(cluster.secretName('ca'))) return;
+      if (!reloadsCertificate) round.callFor('restart');
+      const isAlone = round.steps === 1;
+      round.remedies.push(() => cluster.annotate('example.com/look', null));
+      const serialNumber = await run.attempt(
+        forceRenewal(stageAt(cluster.place), `${type.plural}.${type.group}`, cluster.name),
+      );
+      if (!isAlone) return;
+      if (!serialNumber)
+        return run.report([{ rule: 'operation-fails', evidence: 'the certificate is not renewed' }]);
+      const isPresented = () =>
+        isPresentedBy(
+          cluster.members as unknown as KubeObject[],
+          Number(application.binding['port']),
+          serialNumber,
+        );
+      // The kubelet updates a mounted Secret within two minutes.
+      if (reloadsCertificate === 'direct' && !(await run.until(isPresented, 240_000)))
+        run.report([{ rule: 'operation-fails', evidence: 'a member still presents the former certificate' }]);
     },
   },
   'damage-certificate': {
