@@ -10,6 +10,17 @@ import type { Request, Run } from './state.ts';
 export const pollMs = 2000;
 export const idleMs = 60_000;
 
+/** What the status says until a task's pod reports its own progress. */
+export const purposes: Record<NonNullable<Run['task']>, string> = {
+  check: 'checking the request',
+  recover: 'recovering the backup',
+  copy: 'preparing to load the recovered data',
+  discard: 'dropping what was loaded',
+  undo: 'putting the replaced data back',
+  expire: 'dropping the replaced data',
+  drops: 'searching the archive',
+};
+
 export function report(state: RestoreState, reason: Reason, message: string, fields: object = {}): Plan {
   const isAtWork = state === 'Waiting' || state === 'Running';
   return {

@@ -8,7 +8,7 @@ import { blocked } from '../status.ts';
 import type { Allowance, Delegation, PartialFacts } from './facts.ts';
 import { delegateName } from './names.ts';
 import { type PartialState, type Request, requesterAnnotation, requestIn } from './state.ts';
-import { ended, pollMs, report } from './status.ts';
+import { ended, pollMs, purposes, report } from './status.ts';
 
 /**
  * A tenant can write everything on its own Restore, also the stored state. So that Restore does no work. Quorate creates a *delegate* in
@@ -148,11 +148,13 @@ function shownOf(
     return { ...ended(run, delegate, generation), ...(run.task && { requeueAfterMs: pollMs }) };
   }
   if (!progress)
-    return awaitsUndo ? report('Running', 'Undoing', 'starting') : report('Running', 'Checking', 'starting');
+    return awaitsUndo
+      ? report('Running', 'Undoing', purposes.undo)
+      : report('Running', 'Checking', purposes.check);
   if (ownReasons.includes(progress.reason)) return report('Running', progress.reason, progress.message);
   return report(
     'Running',
     progress.reason,
-    progress.reason === 'Restoring' ? 'recovering the backup' : `waiting for the cluster. ${more}`,
+    progress.reason === 'Restoring' ? purposes.recover : `waiting for the cluster. ${more}`,
   );
 }

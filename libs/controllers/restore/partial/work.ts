@@ -19,7 +19,7 @@ import {
   type Run,
   requestIn,
 } from './state.ts';
-import { ended, idleMs, keptUntilMs, report, titleOf, whyNoUndo } from './status.ts';
+import { ended, idleMs, keptUntilMs, purposes, report, titleOf, whyNoUndo } from './status.ts';
 import { whyNotAllowed } from './tenant.ts';
 
 /**
@@ -253,7 +253,7 @@ function running(now: Situation, run: Run, task: Task): Plan {
     );
   }
   if (pod?.trouble) return { ...waiting('Retrying', `pod ${name}: ${pod.trouble}`), about: [name] };
-  if (pod) return { ...waiting(reasons[task], `${activity ?? 'starting'}${retried}`), about: [name] };
+  if (pod) return { ...waiting(reasons[task], `${activity ?? purposes[task]}${retried}`), about: [name] };
   if (!target?.isAvailable || target.members.hosts.length === 0)
     return waiting('NoMember', `waiting for ${run.request.cluster} to be available`);
   const args = { type: 'pod' as const, object: taskPod(now, run, now, target) };
@@ -264,7 +264,7 @@ function running(now: Situation, run: Run, task: Task): Plan {
       args,
     }),
   ];
-  return { ...waiting(reasons[task], `starting${retried}`), steps };
+  return { ...waiting(reasons[task], `${purposes[task]}${retried}`), steps };
 }
 
 /** A server that is being demoted refuses statements too, and a failover during the comparison can look like a difference. */
