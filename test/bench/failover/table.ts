@@ -15,7 +15,9 @@ export function cellOf(samples: Sample[]): string {
   if (samples.length === 0) return '-';
   const of = (field: keyof Sample): number => median(samples.map((sample) => sample[field]));
   const waiter = of('waiterMs') > of('writeMs') + 3000 ? `, waiter ${secondsOf(of('waiterMs'))}` : '';
-  return `${secondsOf(of('writeMs'))} (${of('errors')})${waiter}`;
+  // Of a client that hangs, the count would only tell how long the measurement lasted.
+  const errors = Number.isFinite(of('writeMs')) ? ` (${of('errors')})` : '';
+  return `${secondsOf(of('writeMs'))}${errors}${waiter}`;
 }
 
 /** The first two cells name the row. Throws if the page has no such row. */
