@@ -29,7 +29,10 @@ for (const name of allSimulated)
       messages.push(...(status?.conditions ?? []).map(({ message }) => message));
       return reason === 'Healthy' && steps.length === 0;
     });
-    assert.deepEqual(messages.filter((message) => message.includes('changed since')), []);
+    assert.deepEqual(
+      messages.filter((message) => message.includes('changed since')),
+      [],
+    );
   });
 
 const kubernetesSteps = /^(apply(Budget|Service)|keepPassword|noteBegun|recordNotes|setLabels|takeClaim)$/;
