@@ -397,6 +397,10 @@ export class QuorateError extends Error {
 /** Whether `error` is the named error of the catalogue. */
 export const isError = (error: unknown, code: ErrorCode): error is QuorateError => hasCode(error, code);
 
+/** Whether a request to Kubernetes failed with 404: either the object does not exist, or its kind is not served. */
+export const isNotFound = (error: unknown): boolean =>
+  isError(error, 'KUBE_REFUSED') && error.fields['status'] === 404;
+
 const hasCode = (error: unknown, code: string): error is QuorateError =>
   error instanceof QuorateError && error.code === code;
 

@@ -1,4 +1,4 @@
-import { type ErrorCode, isError, messageOf, QuorateError } from '../errors/catalogue.ts';
+import { type ErrorCode, messageOf, QuorateError } from '../errors/catalogue.ts';
 
 /** A fully read response. */
 export interface Reply {
@@ -52,10 +52,6 @@ export function isAbsent({ status, body }: Reply, name: string): boolean {
   const report = readStatus(body);
   return status === 404 && report.reason === 'NotFound' && report.name === name;
 }
-
-/** Whether a request failed with 404: either the object does not exist, or Kubernetes does not serve its kind. */
-export const isNotFound = (error: unknown): boolean =>
-  isError(error, 'KUBE_REFUSED') && error.fields['status'] === 404;
 
 /** Maps an error response to the catalogue. */
 export function failureOf({ status, body, request, retryAfterSeconds }: Reply): QuorateError {

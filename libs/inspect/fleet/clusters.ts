@@ -1,7 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { QuorateError } from '../../errors/catalogue.ts';
+import { isNotFound, QuorateError } from '../../errors/catalogue.ts';
 import type { WatchableKube } from '../../kube/client.ts';
-import { isNotFound } from '../../kube/failure.ts';
 import { labels, resourceTypes } from '../../kube/object.ts';
 import { watchObjects } from '../../kube/watch.ts';
 import type { Engine } from '../../reconciler/contract.ts';

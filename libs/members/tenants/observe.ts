@@ -1,4 +1,4 @@
-import { isNotFound } from '../../kube/failure.ts';
+import { isNotFound } from '../../errors/catalogue.ts';
 import type { KubeObject } from '../../kube/object.ts';
 import type { Answer, ObserveContext } from '../../reconciler/contract.ts';
 import { answer } from '../facts/answer.ts';

@@ -1,6 +1,5 @@
-import { isError, messageOf } from '../../errors/catalogue.ts';
+import { isError, isNotFound, messageOf } from '../../errors/catalogue.ts';
 import { resourceTypeOf } from '../../kube/definition.ts';
-import { isNotFound } from '../../kube/failure.ts';
 import type { ActContext, StepAction, StepOutcome } from '../../reconciler/contract.ts';
 import type { Deletion, Origin, Report } from '../facts/tenants.ts';
 import type { Rules } from '../rules.ts';

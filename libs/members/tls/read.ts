@@ -1,5 +1,5 @@
 import { X509Certificate } from 'node:crypto';
-import { isNotFound } from '../../kube/failure.ts';
+import { isNotFound } from '../../errors/catalogue.ts';
 import { type KubeCondition, type KubeObject, resourceTypes } from '../../kube/object.ts';
 import type { Answer, ObserveContext } from '../../reconciler/contract.ts';
 import { digest } from '../../reconciler/digest.ts';

@@ -1,5 +1,5 @@
 import { operators } from '../../../libs/engines/other-operators.ts';
-import { isNotFound } from '../../../libs/kube/failure.ts';
+import { isNotFound } from '../../../libs/errors/catalogue.ts';
 import type { ReadableKube } from '../../../libs/kube/kube.ts';
 import type { KubeObject } from '../../../libs/kube/object.ts';
 import type { Kind } from '../../../libs/members/convert/operator.ts';

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { isNotFound } from '../../../kube/failure.ts';
+import { isNotFound } from '../../../errors/catalogue.ts';
 import { type KubeObject, refersTo, resourceTypes } from '../../../kube/object.ts';
 import type { ObserveContext } from '../../../reconciler/contract.ts';
 import { digest } from '../../../reconciler/digest.ts';

@@ -1,6 +1,5 @@
-import { isError } from '../../../errors/catalogue.ts';
+import { isError, isNotFound } from '../../../errors/catalogue.ts';
 import { resourceTypeOf } from '../../../kube/definition.ts';
-import { isNotFound } from '../../../kube/failure.ts';
 import { type KubeObject, type ResourceType, resourceTypes } from '../../../kube/object.ts';
 import { type ActContext, labelsOf, type StepAction } from '../../../reconciler/contract.ts';
 import { sortedJson } from '../../../reconciler/digest.ts';

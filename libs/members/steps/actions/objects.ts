@@ -1,5 +1,4 @@
-import { isError, messageOf, QuorateError } from '../../../errors/catalogue.ts';
-import { isNotFound } from '../../../kube/failure.ts';
+import { isError, isNotFound, messageOf, QuorateError } from '../../../errors/catalogue.ts';
 import { controllerOf, type KubeObject, labels, resourceTypes } from '../../../kube/object.ts';
 import type { ActContext, StepOutcome } from '../../../reconciler/contract.ts';
 import { kindName } from '../../names.ts';
