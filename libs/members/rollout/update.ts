@@ -220,7 +220,7 @@ export function updatePod<Actions extends Record<'setImage' | 'deletePod', unkno
     },
     ...evidence,
   };
-  return sharedStep('resizePod', { subject: name, why, args });
+  return sharedStep('resizePod', { subject: name, why: `${why}; resizing its pod in place`, args });
 }
 
 /** A rolling update. It is planned, unless a pod must restart for a more urgent cause. */

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
-import { readdir, rename } from 'node:fs/promises';
+import { readdir, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { resourceTypes } from '../../../libs/kube/object.ts';
-import { variableOf } from '../../kubernetes/nodes.ts';
+import { execute, variableOf } from '../../kubernetes/nodes.ts';
 import { commandsIn } from '../checks/advice.ts';
 import { conditionOf, entriesOf, isCurrent, isTrue, type Seen } from '../checks/objects.ts';
 import { judgeWrites } from '../checks/writes.ts';
@@ -66,7 +66,11 @@ async function hideBackups(run: Run): Promise<void> {
   if (!folder) throw new Error('the PVC backups has no volume');
   for (const path of (await readdir(folder)).map((entry) => join(folder, entry))) {
     await rename(path, `${path}.lost`);
-    run.round.remedies.push(() => rename(`${path}.lost`, path));
+    // A pod may create the folder again meanwhile, so the files are merged into what is there.
+    run.round.remedies.push(async () => {
+      await execute('cp', '--archive', '--link', '--force', '--no-target-directory', `${path}.lost`, path);
+      await rm(`${path}.lost`, { recursive: true });
+    });
   }
 }
 

@@ -7,4 +7,4 @@ steps:
   - { do: change, spec: { pod: { resources: { requests: { cpu: 20m } } } } }
   - { do: expect, command: 'kubectl get pods -l quorate.io/cluster=db -o jsonpath={..containerStatuses[0].resources.requests.cpu}', matches: ^20m 20m 20m$ }
   - { do: expect, command: 'kubectl get pods -l quorate.io/cluster=db -o jsonpath={..containerStatuses[0].restartCount}', matches: ^0 0 0$ }
-  - { do: expect, command: quorate events KEY --since 1h, matches: '^(?!.*deletePod).*resizePod' }
+  - { do: expect, command: quorate events KEY --since 1h, matches: '(resizing its pod in place.*){3}' }
