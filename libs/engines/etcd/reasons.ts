@@ -21,7 +21,8 @@ export const etcdReasons = {
   },
   'Data loss': {
     DataCorrupt: 'A member has raised the alarm CORRUPT.',
-    QuorumLost: 'Fewer than a majority of the voting members are reachable.',
+    QuorumLost:
+      'Fewer than a majority of the voting members are reachable. While enough of them are only starting, the cluster is not blocked.',
   },
   Scaling: {
     LearnerJoining: 'A learner is catching up, and is then promoted to a voter.',

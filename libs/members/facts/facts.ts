@@ -439,6 +439,20 @@ export const isFinished = (pod: PodFact): boolean => pod.phase === 'Failed' || p
 export const isDown = ({ phase, hindrance }: PodFact): boolean =>
   phase !== 'Running' || (hindrance?.runsSinceMs === null && hindrance.reason !== 'ResizePending');
 
+/**
+ * The member has its data, and its pod is about to be created, or is less than a minute old and has shown no problem. A cluster
+ * that only waits for such members is not blocked: nobody has to act yet, and the ways out of a block can lose data.
+ */
+export function isStartingUp(
+  { pod, claim }: { pod?: PodFact | undefined; claim?: PvcFact | undefined },
+  nowMs: number,
+): boolean {
+  if (!isKept(claim)) return false;
+  if (!pod) return true;
+  if (pod.createdAtMs === undefined || nowMs - pod.createdAtMs >= 60_000) return false;
+  return !pod.deleting && !pod.hindrance && pod.unreadySinceMs === undefined && !isFinished(pod);
+}
+
 /** No scheduler has looked at it. With an unknown `schedulerName`, none ever marks it as Unschedulable. */
 export const isUnscheduled = ({ nodeName, phase, hindrance }: PodFact): boolean =>
   nodeName === null && phase === 'Pending' && !hindrance;

@@ -27,6 +27,24 @@ test('members with PVCs are restarted, which is always safe', () => {
   assert.equal(flagsOf(plan, 'example-2')['initial-cluster'], '');
 });
 
+test('a cluster is not blocked while enough members are starting on their data', () => {
+  const started = (secondsAgo: number, more = {}) => {
+    const podFact = { createdAtMs: 0, ...more };
+    return planFor({
+      members: [1, 2, 3].map((number) => ({ number, silent: true as const, podFact })),
+      claims: true,
+      ageSeconds: secondsAgo,
+    });
+  };
+  assert.deepEqual(
+    [started(5).message, started(5).blocked],
+    ['no quorum yet: waiting for example-1, example-2, example-3 to start', undefined],
+  );
+  assert.match(started(61).blocked?.action ?? '', /quorate recover/);
+  const hindrance = { reason: 'ContainerFailing', words: '', sinceMs: 0, runsSinceMs: null };
+  assert.match(started(5, { hindrance }).blocked?.action ?? '', /quorate recover/);
+});
+
 test('terminated pods are deleted only if a PVC has their data', () => {
   const members = [1, 2, 3].map((number) => ({ number, pod: 'ended' as const }));
   assert.deepEqual(stepsOf(planFor({ members, claims: true })), [

@@ -5,6 +5,7 @@ import {
   isFinished,
   isKept,
   isSameVersion,
+  isStartingUp,
   memberNumber,
   type PvcFact,
   pendingUpdateOf,
@@ -146,11 +147,14 @@ const quorumLost: Situation = {
     ];
     const evidence = describeLoss(world, names);
     const needed = voters ? `${quorumOf(voters.length)} of ${voters.length}` : 'a majority';
+    const decided = { about: names, steps, requeueAfterMs: steps.length > 0 ? 300 : 1500 };
+    const starting = names.filter((name) => isStarting(world, name));
+    const responding = names.filter((name) => world.facts.members[name]?.status.ok);
+    if (starting.length > 0 && starting.length + responding.length >= quorumOf(names.length))
+      return { ...decided, message: `no quorum yet: waiting for ${starting.toSorted().join(', ')} to start` };
     return {
+      ...decided,
       message: `no member reaches quorum: ${evidence}`,
-      about: names,
-      steps,
-      requeueAfterMs: steps.length > 0 ? 300 : 1500,
       blocked: {
         rule: `membership changes need quorum (${needed} must respond)`,
         evidence,
@@ -159,6 +163,13 @@ const quorumLost: Situation = {
     };
   },
 };
+
+function isStarting(world: World, name: string): boolean {
+  const pod = world.pods.find((candidate) => candidate.name === name);
+  return (
+    !world.facts.members[name]?.status.ok && isStartingUp({ pod, claim: pvcNamed(world, name) }, world.nowMs)
+  );
+}
 
 function describeLoss(world: World, names: string[]): string {
   if (names.length === 0) return 'all member pods and PVCs are gone';

@@ -3,6 +3,7 @@ import {
   type Decided,
   failoverSteps,
   isFrozen,
+  isStartingUp,
   isStrict,
   labels,
   lastContact,
@@ -365,8 +366,11 @@ function withoutCandidate(world: World, name: string, obstacle: string): Decided
   if (primary && hasReturned(primary)) {
     const message = `waiting for primary ${name} to return: ${obstacle}`;
     // The primary still has a pod or a PVC. But it may never return, so the user can choose a responding replica.
-    const chosen = world.replicas.some(isResponding) ? chosenManually(world, message) : { message };
-    return { ...chosen, about: [name], requeueAfterMs: 1000 };
+    const { blocked, ...chosen }: Decided = world.replicas.some(isResponding)
+      ? chosenManually(world, message)
+      : { message };
+    const isBlocked = blocked && !isStartingUp(primary, world.nowMs);
+    return { ...chosen, ...(isBlocked && { blocked }), about: [name], requeueAfterMs: 1000 };
   }
   return chosenManually(world, `primary ${name} and its data are lost, and ${obstacle}`);
 }

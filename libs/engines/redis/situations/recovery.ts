@@ -1,4 +1,4 @@
-import { type Blocked, isKept } from '../../../sdk/internal/plan.ts';
+import { type Blocked, isKept, isStartingUp } from '../../../sdk/internal/plan.ts';
 import { countOf, slotsAtOnce } from '../facts.ts';
 import { claimSlots, forget } from '../steps/plan.ts';
 import {
@@ -63,9 +63,10 @@ export const shardsDown: RedisSituation = {
     );
     const why = stale.length > 0 ? `; no failover, because ${namesOf(stale)} may have missed writes` : '';
     const message = `unreachable primaries: ${names.join(', ')} (of ${ring.shards.length})${why}`;
+    const missing = down.filter(({ primary }) => !isStartingUp(primary, world.nowMs));
     const blocked =
       (lost.length > 0 && lostRule(world, lost)) ||
-      (down.length * 2 >= ring.shards.length && majorityRule(down)) ||
+      (missing.length * 2 >= ring.shards.length && majorityRule(down)) ||
       down.map(candidateRule).find((rule) => rule !== undefined);
     return { message, about: names, requeueAfterMs: 1000, ...(blocked && { blocked }) };
   },

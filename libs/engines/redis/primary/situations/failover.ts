@@ -5,6 +5,7 @@ import {
   followRole,
   hasExited,
   isStalling,
+  isStartingUp,
   labels,
   lastContact,
   recordState,
@@ -254,11 +255,13 @@ function failoverOfCache(world: World, name: string): Decided | undefined {
 }
 
 /** Waits for this member. It may never return, so the user can choose another running server meanwhile. */
-const waitFor = (world: World, { name }: Node, message: string): Decided => ({
-  ...(world.ring.nodes.some(isServer) ? chosenManually(world, message) : { message }),
-  about: [name],
-  requeueAfterMs: 1000,
-});
+function waitFor(world: World, node: Node, message: string): Decided {
+  const { blocked, ...chosen }: Decided = world.ring.nodes.some(isServer)
+    ? chosenManually(world, message)
+    : { message };
+  const isBlocked = blocked && !isStartingUp(node, world.nowMs);
+  return { ...chosen, ...(isBlocked && { blocked }), about: [node.name], requeueAfterMs: 1000 };
+}
 
 /**
  * Stores the one server that has the primary's role label, or blocks until the user labels one. Quorate has no safe choice at this
