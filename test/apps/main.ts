@@ -76,6 +76,8 @@ async function play(
   const work = await app.start(place);
   const [before, after] = ['before', 'after'].map((word) => `${word}${Date.now()}`) as [string, string];
   assert.ok((await work(before)).includes(before), 'it does not have the record that it has stored');
+  // The start of a program can starve a replica, and Quorate refuses a switchover to a member that does not answer.
+  await untilReady(kubectl, objects);
   await switchOver(kubectl, objects, () => work(`meanwhile${Date.now()}`));
   const records = await workAgain(work, after);
   assert.ok(records.includes(before) && records.includes(after), `after the switchover it has: ${records}`);
@@ -108,7 +110,7 @@ await runProgram(
           return true;
         } catch (error) {
           console.log(
-            `✖ ${took()}: ${messageOf(error)}\n  see .quorate/apps/${name}/output.log, and rerun: npm run test:apps -- ${name}`,
+            `✖ ${took()}: ${messageOf(error)}${Object(error).stdout ?? ''}\n  see .quorate/apps/${name}/output.log, and rerun: npm run test:apps -- ${name}`,
           );
           return false;
         }
