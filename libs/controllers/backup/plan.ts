@@ -22,6 +22,7 @@ import {
   type Reason,
   type Step,
 } from '../../reconciler/contract.ts';
+import { counted } from '../../reconciler/counted.ts';
 import { backupStep } from './builder.ts';
 import { backupJob, isOwnDestination, typeOf } from './job.ts';
 import { progressText, withGaveWay } from './progress.ts';
@@ -360,7 +361,7 @@ function closing(facts: BackupFacts, notes: StoredBackup, why: string): Plan {
     );
   if (folders.length > 0) {
     const args: ForgetBackups = { folders };
-    const forgotten = `deleting the Backup resources of ${folders.length} expired backup(s)`;
+    const forgotten = `deleting the Backup resources of ${counted(folders.length, 'expired backup')}`;
     steps.push(backupStep('forgetBackups', { why: forgotten, args }));
   }
   return { ...end, steps: [...steps, note(resource, notes, why)], requeueAfterMs: 100 };

@@ -5,6 +5,7 @@ import {
   configCorrected,
   configReloaded,
   correctingDown,
+  counted,
   departureOperation,
   ensuringObjects,
   finish,
@@ -81,7 +82,7 @@ import { isReachable, namesIn, see, type World } from './topology.ts';
 const healthy: Situation<World> = {
   reason: 'Healthy',
   decide: ({ primary, members }) => ({
-    message: `${primary?.name} is the primary of ${members.length} members`,
+    message: `${primary?.name} is the primary of ${counted(members.length, 'member')}`,
     requeueAfterMs: 10_000,
   }),
 };

@@ -7,6 +7,7 @@ import {
   change,
   configCorrected,
   correctingDown,
+  counted,
   departureOperation,
   ensuringObjects,
   finish,
@@ -85,7 +86,7 @@ import { versionToRun } from './upgrade-path.ts';
 const healthy: Situation<World> = {
   reason: 'Healthy',
   decide: ({ primary, group }) => ({
-    message: `${primary?.name} is primary, and ${group.length} members are in the group`,
+    message: `${primary?.name} is primary, and ${counted(group.length, 'member is', 'members are')} in the group`,
   }),
 };
 

@@ -1,3 +1,4 @@
+import { counted } from '../../sdk/internal/plan.ts';
 import {
   type Answer,
   bootstrapping,
@@ -126,7 +127,7 @@ const leaving: Situation = {
       pods.toSorted((a, b) => numberOf(b.name) - numberOf(a.name))[0];
     if (!last?.ip || pods.length <= template.members) return undefined;
     const { name, ip } = last;
-    const why = `${name}: ${pods.length} members, ${template.members} desired`;
+    const why = `${name}: ${counted(pods.length, 'member')}, ${template.members} desired`;
     const claim = pvcOf(world, numberOf(name));
     return {
       message: why,

@@ -1,4 +1,5 @@
 import type { Step } from '../../reconciler/contract.ts';
+import { counted } from '../../reconciler/counted.ts';
 import { passwordLineIn } from '../auth/password.ts';
 import type { PodFact } from '../facts/facts.ts';
 import type { ApplyConfig } from '../steps/actions/config.ts';
@@ -75,7 +76,7 @@ export const configReloaded: Situation = {
       return sharedStep('takeConfig', { subject: name, why: `pod ${name}: ${why}`, args });
     });
     const what = isStateOnly ? "the cluster state in the members' configuration" : config.path;
-    return { message: `${what} has changed: applying it to ${pods.length} members`, steps };
+    return { message: `${what} has changed: applying it to ${counted(pods.length, 'member')}`, steps };
   },
 };
 

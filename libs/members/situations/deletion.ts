@@ -1,4 +1,5 @@
 import type { Answer } from '../../reconciler/contract.ts';
+import { counted } from '../../reconciler/counted.ts';
 import type { Facts, OwnedFact, PvcFact } from '../facts/facts.ts';
 import { kindName } from '../names.ts';
 import { keepUntilText } from '../objects/pvc.ts';
@@ -54,7 +55,7 @@ export function goneDecision(facts: Facts, nowMs: number): Decided {
     expired.dueMs,
     volumesDueMs(facts, nowMs),
   );
-  const retained = `${kept.length} PVC(s) are retained until ${untilMs === null ? 'you delete them' : keepUntilText(untilMs)}`;
+  const retained = `${counted(kept.length, 'PVC is', 'PVCs are')} retained until ${untilMs === null ? 'you delete them' : keepUntilText(untilMs)}`;
   let message = 'the resource and all its objects are deleted';
   if (tier)
     message = `the resource is deleted: deleting ${tier.objects.length} ${kindName(tier.type)}(s) first`;

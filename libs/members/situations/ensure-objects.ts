@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { KubeObject } from '../../kube/object.ts';
 import type { Step } from '../../reconciler/contract.ts';
+import { counted } from '../../reconciler/counted.ts';
 import { addressFor, bindingSecretName } from '../auth/binding.ts';
 import type { OwnedFact, ShapedFact } from '../facts/facts.ts';
 import { evictionsAllowed, isTooSmall } from '../gate/spare.ts';
@@ -199,7 +200,7 @@ function ensurePdb(world: World, least: number, group?: string, exempt?: string[
   if (!needsUpdate(present, pdbShape(budget))) return [];
   // An apply would keep the other limit, and the API server rejects a PDB with both.
   const others = present?.shape.maxUnavailable === undefined ? [] : [present];
-  const why = `PDB ${name}: ${least} pods must stay ready during a drain`;
+  const why = `PDB ${name}: ${counted(least, 'pod')} must stay ready during a drain`;
   const args: ApplyObject = { type: 'budget', object: budget };
   return [
     ...deletions({ type: 'budget', objects: others }, 'it has another kind of limit, and is recreated'),

@@ -1,3 +1,4 @@
+import { counted } from '../../reconciler/counted.ts';
 import { updateNext } from '../departure/procedure.ts';
 import { isBeforeChange, isKept, type PodFact } from '../facts/facts.ts';
 import { leads } from '../facts/nodes.ts';
@@ -76,7 +77,7 @@ export const stopping: Situation = {
     const ending = pods.find((pod) => pod.deleting || (pod !== last && isChanging(pod)));
     if (ending && (ending === last || servesIn(world, last)))
       return { message: `${ending.name} is terminating`, about: [ending.name] };
-    const why = `pod ${last.name}: ${pods.length} members, ${template.members} wanted; its PVC is retained`;
+    const why = `pod ${last.name}: ${counted(pods.length, 'member')}, ${template.members} wanted; its PVC is retained`;
     return {
       message: why,
       steps: [{ ...deletePod(last, why), disruptive: true }],
@@ -136,7 +137,7 @@ export const rollingUpdate: Situation = {
 
 export const healthy: Situation = {
   reason: 'Healthy',
-  decide: ({ pods }) => ({ message: `${pods.length} members are ready` }),
+  decide: ({ pods }) => ({ message: `${counted(pods.length, 'member is', 'members are')} ready` }),
 };
 
 /** @deprecated Use `rollingUpdate`. */

@@ -1,3 +1,4 @@
+import { counted } from '../../reconciler/counted.ts';
 import { isTerminating } from '../facts/facts.ts';
 import { servesIn } from '../health/serving.ts';
 import { memberName } from '../names.ts';
@@ -67,7 +68,7 @@ export const returningWith = <Where extends World>(
     if (missing.length === 0) return undefined;
     const why = 'recreated with the data on its PVC';
     return {
-      message: `${missing.length} members have no pod: ${why}`,
+      message: `${counted(missing.length, 'member has', 'members have')} no pod: ${why}`,
       steps: missing.flatMap((number) =>
         createMember(
           world,
@@ -137,7 +138,7 @@ export const scalingOut: Situation = {
     const numbers = memberNumbers(world);
     if (numbers.length >= members) return undefined;
     const next = highestNumber(world) + 1;
-    const why = `${numbers.length} members, ${members} wanted`;
+    const why = `${counted(numbers.length, 'member')}, ${members} wanted`;
     return {
       message: why,
       steps: [...recordNumber(world, next), ...createMember(world, next, [...numbers, next], why)],

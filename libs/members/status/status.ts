@@ -1,4 +1,5 @@
 import type { ClusterStatus, Condition, ConditionType, Reason } from '../../reconciler/contract.ts';
+import { counted } from '../../reconciler/counted.ts';
 import { isTerminating } from '../facts/facts.ts';
 import { isServing } from '../health/model.ts';
 import { memberNames } from '../health/report.ts';
@@ -126,7 +127,10 @@ export function statusOf(
       condition(
         'Scaling',
         isScaling,
-        [reason, present === wanted || isMoving ? message : `${present} members, ${wanted} wanted`],
+        [
+          reason,
+          present === wanted || isMoving ? message : `${counted(present, 'member')}, ${wanted} wanted`,
+        ],
         ['SizeReached', `no scaling in progress, ${wanted} members wanted`],
       ),
       condition(

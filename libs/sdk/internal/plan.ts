@@ -165,6 +165,7 @@ export {
   type Plan,
   type Poll,
 } from '../../reconciler/contract.ts';
+export { counted } from '../../reconciler/counted.ts';
 export { failoversField } from '../../reconciler/failovers.ts';
 export { healthFields } from '../../reconciler/health.ts';
 export type { Behind } from '../../reconciler/lag.ts';

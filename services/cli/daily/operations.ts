@@ -7,6 +7,7 @@ import { switchoverDone } from '../../../libs/members/commands/switchover.ts';
 import { timeOf } from '../../../libs/members/facts/time.ts';
 import { obstacleTo, type Work } from '../../../libs/members/precedence/table.ts';
 import { commandAnnotations, switchoverResultAnnotation } from '../../../libs/members/state/commands.ts';
+import { counted } from '../../../libs/reconciler/counted.ts';
 import { didYouMean, namesOf } from '../remote/inputs.ts';
 
 /** Each daily command is one edit of the resource, and a way to tell that it has ended. Pure. */
@@ -131,7 +132,7 @@ export const restart: Operation = {
     const { resource, pods } = cluster;
     const atMs = timeOf(resource.metadata.annotations?.[commandAnnotations.restartAt]);
     const isOver = pods.length > 0 && pods.every((pod) => createdAtMs(pod) >= atMs && isReady(pod));
-    return isOver && isSettled(cluster) ? done(`Restarted ${pods.length} members.`) : undefined;
+    return isOver && isSettled(cluster) ? done(`Restarted ${counted(pods.length, 'member')}.`) : undefined;
   },
 };
 
@@ -150,7 +151,8 @@ export const start: Operation = {
     assertRuns(cluster, 'stop');
     return { spec: { stopped: null } };
   },
-  result: (cluster) => (isSettled(cluster) ? done(`Started ${cluster.pods.length} members.`) : undefined),
+  result: (cluster) =>
+    isSettled(cluster) ? done(`Started ${counted(cluster.pods.length, 'member')}.`) : undefined,
 };
 
 const isObserved = ({ metadata, status }: KubeObject): boolean =>

@@ -1,4 +1,5 @@
 import type { Paint } from '../../../libs/inspect/text/paint.ts';
+import { counted } from '../../../libs/reconciler/counted.ts';
 import type { Planner } from '../../../libs/reconciler/decide.ts';
 import type { Decision } from '../../../libs/reconciler/decision.ts';
 import { resultLines } from './lines.ts';
@@ -34,8 +35,6 @@ export async function survey(
   }
   return found;
 }
-
-const counted = (count: number, one: string, many: string) => `${count} ${count === 1 ? one : many}`;
 
 export function surveyLines({ keys, counts, differences }: Survey, paint: Paint): string[] {
   const { equal, different, undecided, unreadable } = counts;

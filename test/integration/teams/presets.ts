@@ -26,7 +26,7 @@ export function presets({ dir, kube, create, holds, quorate }: Fleet): void {
     const written = await quorate('new', 'app', 'app10', '--preset', 'small');
     await writeFile(join(dir, 'new.yaml'), written);
     const forecast = await quorate('plan', '--file', join(dir, 'new.yaml'), '--namespace', 'shop');
-    assert.match(forecast, /Note: preset small sets .*spec\.members[\s\S]*Healthy: 1 members/);
+    assert.match(forecast, /Note: preset small sets .*spec\.members[\s\S]*Healthy: 1 member is/);
 
     const spec = { ...parse(written).spec, image: 'script:1' };
     for (const cluster of clusters) await create(appType, cluster, spec);

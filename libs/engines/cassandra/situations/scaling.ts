@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import {
   addingMembers,
   balanceOf,
+  counted,
   deleteMember,
   deletePod,
   dueVersion,
@@ -83,7 +84,7 @@ export const scalingOut: Situation<World> = {
     const { lacking } = balanceOf(world);
     if (lacking.length === 0 || pods.some(({ version }) => version !== dueVersion(world))) return undefined;
     const [rack] = lacking;
-    const why = `${numbers.length} members, ${template.members} desired${rack ? `; rack ${rack} needs one more` : ''}`;
+    const why = `${counted(numbers.length, 'member')}, ${template.members} desired${rack ? `; rack ${rack} needs one more` : ''}`;
     return addingMembers(world, 1, { peers: numbers, replaces: '' } satisfies Start, why);
   },
 };

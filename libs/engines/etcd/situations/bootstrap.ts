@@ -3,6 +3,7 @@ import {
   beforeBootstrap,
   certificateMissing,
   certificateSteps,
+  counted,
   createMember,
   createPvc,
   deletePod,
@@ -75,7 +76,7 @@ const notBootstrapped: Situation = {
     };
     const seeds = seedNumbers(notes);
     return {
-      message: `bootstrapping a new cluster of ${size} member(s)`,
+      message: `bootstrapping a new cluster of ${counted(size, 'member')}`,
       steps: [
         recordState(
           world,

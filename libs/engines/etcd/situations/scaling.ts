@@ -1,4 +1,4 @@
-import { change, idle, planned, repair, repairOrChange } from '../../../sdk/internal/plan.ts';
+import { change, counted, idle, planned, repair, repairOrChange } from '../../../sdk/internal/plan.ts';
 import { removal } from '../departure.ts';
 import { replaced } from '../pending-updates.ts';
 import { health, mayRemove } from '../quorum.ts';
@@ -30,7 +30,7 @@ const scaleIn: SizeSituation = {
       .filter((voter) => !voter.isLeader || isOutdated(voter))
       .sort((a, b) => byRemovalOrder(a, b, isOutdated));
     const member = candidates.find((candidate) => mayRemove(membership, candidate));
-    const goal = `${membership.voters.length} members, ${world.template.members} wanted`;
+    const goal = `${counted(membership.voters.length, 'member')}, ${world.template.members} wanted`;
     if (!member) {
       return {
         message: `${goal}: no member can be removed, ${health(membership)}`,
@@ -59,7 +59,9 @@ const scaleOut: SizeSituation = {
   decide(world) {
     const { length } = world.membership.members;
     const { members: wanted } = world.template;
-    return length >= wanted ? undefined : addOneMember(world, `${length} members, ${wanted} wanted`);
+    return length >= wanted
+      ? undefined
+      : addOneMember(world, `${counted(length, 'member')}, ${wanted} wanted`);
   },
 };
 

@@ -1,5 +1,6 @@
 import {
   type Blocked,
+  counted,
   durationMs,
   highestNumber,
   minorOf,
@@ -161,7 +162,7 @@ export const copiesBehind: Situation<World> = {
 export const healthy: Situation<World> = {
   reason: 'Healthy',
   decide(world) {
-    const message = `${world.pods.length} members are ready`;
+    const message = `${counted(world.pods.length, 'member is', 'members are')} ready`;
     if (!haveNewFeatures(world)) return { message };
     return { message: `${message}; ${featuresLater(world)}`, requeueAfterMs: featuresInMs(world) };
   },

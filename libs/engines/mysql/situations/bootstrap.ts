@@ -1,5 +1,6 @@
 import {
   addingMembers,
+  counted,
   createMember,
   ensureServices,
   ensureUnformed,
@@ -97,7 +98,7 @@ export const scalingOut: Situation<World> = {
     const { servers, template, primary } = world;
     const missing = template.members - servers.length;
     if (missing <= 0 || !primary) return undefined;
-    const why = `${servers.length} members, ${template.members} wanted`;
+    const why = `${counted(servers.length, 'member')}, ${template.members} wanted`;
     return addingMembers(world, missing, undefined, why);
   },
 };

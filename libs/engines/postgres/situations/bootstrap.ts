@@ -2,6 +2,7 @@ import {
   type ApplyConfig,
   addingMembers,
   configReloaded,
+  counted,
   createMember,
   ensureServices,
   ensureUnformed,
@@ -95,7 +96,7 @@ export const scalingOut: Situation<World> = {
     const { servers, template } = world;
     const missing = template.members - servers.length;
     if (missing <= 0 || !isRunningPrimary(world.primary)) return undefined;
-    const why = `${servers.length} members, ${template.members} wanted`;
+    const why = `${counted(servers.length, 'member')}, ${template.members} wanted`;
     return addingMembers(world, missing, 'later', why);
   },
 };

@@ -2,6 +2,7 @@ import {
   amending,
   change,
   configReloaded,
+  counted,
   deletions,
   departureOperation,
   finish,
@@ -58,7 +59,7 @@ import { connectedReplicas, groupOf, isActivePrimary, partition, type World } fr
 const healthy: Situation<World> = {
   reason: 'Healthy',
   decide: ({ primary, replicas }) => ({
-    message: `${primary?.name} is primary, with ${replicas.length} replica(s)`,
+    message: `${primary?.name} is primary, with ${counted(replicas.length, 'replica')}`,
     requeueAfterMs: 10_000,
   }),
 };

@@ -1,4 +1,5 @@
 import {
+  counted,
   createMember,
   ensureServices,
   isKept,
@@ -35,7 +36,7 @@ export const podsMissing: RedisSituation = {
     if (missing.length === 0) return undefined;
     const why = notes?.formed ? 'recreating on the existing PVC' : 'bootstrapping the cluster';
     return {
-      message: `${missing.length} nodes have no pod: ${why}`,
+      message: `${counted(missing.length, 'node has', 'nodes have')} no pod: ${why}`,
       steps: missing.flatMap((number) => createMember(world, number, undefined, why)),
     };
   },

@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ActContext, StepAction, StepOutcome } from '../../../reconciler/contract.ts';
+import { counted } from '../../../reconciler/counted.ts';
 import { done } from '../../../reconciler/step.ts';
 import { type Departure, withDeparture } from '../../state/departure.ts';
 import { annotatePod } from './objects.ts';
@@ -27,7 +28,7 @@ export const endSessions =
     const count = await end(ip, context);
     if (count === undefined) return { outcome: 'nothing', detail: 'it takes writes again' };
     if (isLast) await record(departure.isCutover ? { ...departure, isOver: true } : null);
-    return { outcome: 'done', detail: `${count} session(s)` };
+    return { outcome: 'done', detail: counted(count, 'session') };
   };
 
 export interface AwaitService {

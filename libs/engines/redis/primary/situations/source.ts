@@ -1,6 +1,7 @@
 import {
   change,
   configReloaded,
+  counted,
   ensureServices,
   followRole,
   guard,
@@ -112,7 +113,7 @@ const updating: Situation<World> = {
 const healthy: Situation<World> = {
   reason: 'Healthy',
   decide: ({ primary, replicas }) => ({
-    message: `${primary?.name} replicates from spec.source, with ${replicas.length} replica(s)`,
+    message: `${primary?.name} replicates from spec.source, with ${counted(replicas.length, 'replica')}`,
     requeueAfterMs: 10_000,
   }),
 };
