@@ -1,6 +1,6 @@
 # One image for all services: docker build -f deploy/Dockerfile -t quorate .
 # deploy/image/rootfs.ts builds the root filesystem, here and without Docker (npm run image).
-FROM docker.io/library/node:24.21.0-bookworm-slim AS build
+FROM docker.io/library/node:26.15.1-bookworm-slim AS build
 WORKDIR /quorate
 COPY . .
 RUN --mount=type=cache,target=/root/.npm node deploy/image/rootfs.ts /rootfs

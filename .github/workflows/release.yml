@@ -24,7 +24,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: 26
       # An image's name has no capitals.
       - id: name
         run: echo "image=ghcr.io/${GITHUB_REPOSITORY_OWNER,,}/quorate" >>"$GITHUB_OUTPUT"
@@ -44,7 +44,7 @@ jobs:
     runs-on: ${{ matrix.runner }}
     timeout-minutes: 20
     # The image gets the Node and the libraries of the machine that builds it, so this is the Dockerfile's build stage.
-    container: docker.io/library/node:24.21.0-bookworm-slim
+    container: docker.io/library/node:26.15.1-bookworm-slim
     env:
       IMAGE: ${{ needs.tag.outputs.image }}
     steps:
@@ -75,7 +75,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: 26
       - run: npm ci
       - run: npm run release -- --only packages out "$IMAGE"
       - uses: actions/download-artifact@v6

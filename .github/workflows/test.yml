@@ -15,7 +15,7 @@ jobs:
     timeout-minutes: 45
     # The tests install database servers from Debian. The sandbox runs pods in bubblewrap, which needs its own namespaces and mounts.
     container:
-      image: docker.io/library/node:24.21.0-bookworm
+      image: docker.io/library/node:26.15.1-bookworm
       options: --privileged --init
     steps:
       - uses: actions/checkout@v5

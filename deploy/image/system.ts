@@ -1,5 +1,13 @@
 import { execFileSync } from 'node:child_process';
-import { chmodSync, copyFileSync, existsSync, mkdirSync, realpathSync, writeFileSync } from 'node:fs';
+import {
+  chmodSync,
+  copyFileSync,
+  existsSync,
+  globSync,
+  mkdirSync,
+  realpathSync,
+  writeFileSync,
+} from 'node:fs';
 import { dirname, join } from 'node:path';
 
 /** The same name and uid as in the distroless images. */
@@ -33,9 +41,11 @@ function copy(from: string, to: string): void {
   copyFileSync(realpathSync(from), to);
 }
 
-/** The shared libraries of a program, where the loader finds them, and the loader itself. */
+/** The shared libraries of a program, as Debian ships them, and the loader itself. */
 function librariesOf(program: string): string[] {
-  const lines = execFileSync('ldd', [program], { encoding: 'utf8' }).split('\n');
+  // The builder's ld.so.conf may prefer other copies, such as those of a newer GCC. The image's loader would not find those.
+  const env = { ...process.env, LD_LIBRARY_PATH: globSync('/lib/*-linux-gnu').join(':') };
+  const lines = execFileSync('ldd', [program], { encoding: 'utf8', env }).split('\n');
   return lines.flatMap((line) => /(?:^|\s)(\/\S+) \(0x/.exec(line)?.[1] ?? []).sort();
 }
 

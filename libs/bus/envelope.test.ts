@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { type EventEnvelope, parseEvent, parseRecord } from './envelope.ts';
 
 const event: EventEnvelope = {
@@ -44,8 +44,8 @@ test('what is wrong with an event is named', () => {
   }
 });
 
-test('the parsers never throw, on any input', () => {
-  fc.assert(
+test('the parsers never throw, on any input', async () => {
+  await fc.assert(
     fc.property(fc.oneof(fc.uint8Array(), fc.json()), (payload) => {
       assert.equal(parseEvent(payload).ok, false);
       const record = parseRecord(payload);

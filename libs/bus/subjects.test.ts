@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { isError } from '../errors/catalogue.ts';
 import {
   decisionFilter,
@@ -20,12 +20,12 @@ const name = fc.stringMatching(
 );
 const key = fc.record({ engine: name, namespace: name, name }, { noNullPrototype: true });
 
-test('an event subject has eight parts, and round-trips', () => {
+test('an event subject has eight parts, and round-trips', async () => {
   const parts = fc.record(
     { kube: name, engine: name, namespace: name, cluster: name, resource: name, object: name },
     { noNullPrototype: true },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(parts, (value) => {
       const subject = eventSubject(value);
       assert.equal(subject.split('.').length, 8);
@@ -38,8 +38,8 @@ test('an event subject has eight parts, and round-trips', () => {
   );
 });
 
-test('a decision subject round-trips, and is the filter for its cluster', () => {
-  fc.assert(
+test('a decision subject round-trips, and is the filter for its cluster', async () => {
+  await fc.assert(
     fc.property(name, key, (kube, value) => {
       const subject = decisionSubject(kube, value);
       assert.deepEqual(parseDecisionSubject(subject), { kube, key: value });

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { mergePatch } from '../kube/merge-patch.ts';
 import type { ObjectMeta } from '../kube/object.ts';
 import { channelLabel, elsewhere, mainChannel } from './channel.ts';
@@ -12,8 +12,8 @@ const happening = fc.oneof(
   fc.record({ passOf: fc.constantFrom(...releases) }),
 );
 
-test('one running release always manages a resource, and gives it up only in its own reconcile', () => {
-  fc.assert(
+test('one running release always manages a resource, and gives it up only in its own reconcile', async () => {
+  await fc.assert(
     fc.property(fc.array(happening, { maxLength: 30 }), fc.constantFrom(...releases), (history, last) => {
       let metadata: ObjectMeta = { name: 'a' };
       let holder = mainChannel;

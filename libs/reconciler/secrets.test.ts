@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { isSameText, redact } from './secrets.ts';
 
 const canary = 'canary-5f2d8c';
@@ -59,8 +59,8 @@ test("a Secret's data is hidden key by key, and the copy that kubectl keeps of a
   assert.deepEqual(redact({ kind: 'ConfigMap', data: { a: 'x' } }, key).data, { a: 'x' });
 });
 
-test('JSON without secret fields is unchanged', () => {
-  fc.assert(fc.property(fc.jsonValue(), (json) => assert.deepEqual(redact(json, key), json)));
+test('JSON without secret fields is unchanged', async () => {
+  await fc.assert(fc.property(fc.jsonValue(), (json) => assert.deepEqual(redact(json, key), json)));
 });
 
 test('digests are compared only if they have the same key', () => {

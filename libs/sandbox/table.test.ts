@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { KubeObject } from '../kube/object.ts';
 import { createTable } from './table.ts';
 
 const name = fc.constantFrom('a', 'a-b', 'a.b', 'b', 'b0');
 const change = fc.record({ namespace: name, name, isDeletion: fc.boolean() });
 
-test('lists what was set and not deleted, in the order of namespace/name', () => {
-  fc.assert(
+test('lists what was set and not deleted, in the order of namespace/name', async () => {
+  await fc.assert(
     fc.property(fc.array(change), (changes) => {
       const table = createTable();
       const model = new Map<string, KubeObject>();

@@ -1,16 +1,16 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { backoffMs, nextTickMs, wait } from './backoff.ts';
 
 const range = { baseMs: 100, capMs: 5000 };
 
-test('the delay doubles up to the cap, less at most a random half', () => {
+test('the delay doubles up to the cap, less at most a random half', async () => {
   assert.deepEqual(
     [0, 1, 2, 5, 6, 1000].map((attempt) => backoffMs(attempt, range, () => 0)),
     [100, 200, 400, 3200, 5000, 5000],
   );
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.nat(2000),
       fc.double({ min: 0, max: 1, maxExcluded: true, noNaN: true }),

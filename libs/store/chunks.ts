@@ -24,7 +24,7 @@ export async function* chunksOf(
       buffer = bufferFor();
       first.copy(buffer);
     }
-    for (let rest = block; rest.length > 0; ) {
+    for (let rest = block; rest.length > 0;) {
       if (filled === buffer.length) {
         yield { chunk: buffer, isLast: false };
         index += 1;

@@ -58,7 +58,7 @@ export function openGcs(
 
   /** Uploads a chunk at offset `start`. `size` is the total, once known. */
   async function upload(url: string, start: number, chunk: Buffer, size: number | '*', signal: AbortSignal) {
-    for (let sent = 0; ; ) {
+    for (let sent = 0; ;) {
       const body = chunk.subarray(sent);
       const range = body.length === 0 ? '*' : `${start + sent}-${start + chunk.length - 1}`;
       const { status, headers } = await request({

@@ -23,7 +23,7 @@ export function resuming(
     if (ms) timer = setTimeout(() => source?.destroy(silentFor(ms)), ms);
   }
   async function* blocks() {
-    for (let readBytes = 0, cuts = 0; ; ) {
+    for (let readBytes = 0, cuts = 0; ;) {
       try {
         source ??= watched(await rest(readBytes));
         expectData(cuts);

@@ -46,7 +46,7 @@ export async function archiveLog(keeping: ArchiveContext): Promise<never> {
   const home = `${clusterFolder(job.cluster)}/${logFolder}`;
   let last: ArchiveSegment | undefined;
   const checkKey = keyCheck(keeping);
-  for (let isKnown = false; ; ) {
+  for (let isKnown = false; ;) {
     try {
       if (!isKnown) last = await lastOf(keeping);
       isKnown = true;

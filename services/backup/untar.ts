@@ -17,7 +17,7 @@ export async function untar(source: AsyncIterable<Buffer>, folder: string): Prom
   }
   try {
     await makeFolder(folder);
-    for (let longName: string | undefined; ; ) {
+    for (let longName: string | undefined; ;) {
       const header = await reader.read(blockBytes);
       const entry = entryOf(header);
       if (!entry && header.some(Boolean)) throw damaged('has a damaged header');
@@ -41,7 +41,7 @@ export async function untar(source: AsyncIterable<Buffer>, folder: string): Prom
       if (change && sizeBytes === 0 && (await file.stat()).size < offset) await file.truncate(offset);
       let written = 0;
       for await (const slice of reader.slices(sizeBytes))
-        for (const end = written + slice.length; written < end; )
+        for (const end = written + slice.length; written < end;)
           written += (
             await file.write(slice, slice.length - (end - written), end - written, offset + written)
           ).bytesWritten;

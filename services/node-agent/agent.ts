@@ -56,7 +56,7 @@ export async function runAgent(agent: Agent): Promise<void> {
   const pauseMs = (): number => sweepEveryMs[performance.now() - changedMs < firstMs ? 'first' : 'later'];
   let pause = new AbortController();
   async function keepSweeping(): Promise<void> {
-    for (isSweeping = true; due().length + ended.size > 0 && !signal.aborted; ) {
+    for (isSweeping = true; due().length + ended.size > 0 && !signal.aborted;) {
       pause = new AbortController();
       await sweep(agent, due(), [...ended]).catch((error) =>
         log.warn({ reason: messageOf(error) }, 'sweep failed'),

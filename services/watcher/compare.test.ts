@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { EventEnvelope } from '../../libs/bus/envelope.ts';
 import { type KubeObject, resourceTypes } from '../../libs/kube/object.ts';
 import { missingEvents } from './compare.ts';
@@ -48,12 +48,12 @@ test('objects of other kinds are not missed', () => {
   assert.deepEqual(missing(new Map(), new Map([reported('added', service)]), resourceTypes.pod), []);
 });
 
-test('after the missing events are published, the stream matches the list', () => {
+test('after the missing events are published, the stream matches the list', async () => {
   const object = fc
     .record({ name: fc.constantFrom('a', 'b', 'c'), uid: fc.constantFrom('u1', 'u2'), version: fc.nat(3) })
     .map(({ name, uid, version }) => pod(name, uid, String(version)));
   const types = fc.constantFrom('added' as const, 'modified' as const, 'deleted' as const);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(object), fc.array(fc.tuple(types, object)), (present, history) => {
       const current = listed(...present);
       const last = new Map(history.map(([type, past]) => reported(type, past)));

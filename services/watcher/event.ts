@@ -105,7 +105,11 @@ export function lastChangeOf({ metadata }: KubeObject): { by: string; atMs: numb
     subresource?: string;
     time?: string;
   }[];
-  const latest = entries.map(({ time = '' }) => time).reduce((a, b) => (a > b ? a : b), '');
+  const latest =
+    entries
+      .map(({ time = '' }) => time)
+      .sort()
+      .at(-1) ?? '';
   const names = entries
     .filter(({ manager, time }) => manager !== undefined && time === latest)
     .map(({ manager, subresource }) => [manager, subresource].filter(Boolean).join('/'));

@@ -100,7 +100,7 @@ export async function runWatcher(options: WatcherOptions): Promise<void> {
 
   async function compareForEver(): Promise<void> {
     let removedBefore: number | undefined;
-    for (let skipped = 0; !signal.aborted; ) {
+    for (let skipped = 0; !signal.aborted;) {
       await wait(nextTickMs(compareMs), signal);
       if (signal.aborted || !bus.connected()) continue;
       const removed = await delivery.removedCount(signal);

@@ -28,7 +28,7 @@ const results = [
   passes(shellcheck, ...shellcheckFlags, '--check-sourced', ...whole),
   passes(shellcheck, ...shellcheckFlags, '--source-path=SCRIPTDIR', ...testShell),
   passes(ruff, ...ruffFlags, '--target-version=py38', ...python),
-  passes(ruff, ...ruffFlags, '--target-version=py310', ...testPython),
+  passes(ruff, ...ruffFlags, '--target-version=py314', ...testPython),
 ];
 if (results.includes(false)) process.exit(1);
 console.log(`${[shell, python, testShell, testPython].flat().length} scripts pass shellcheck and ruff`);

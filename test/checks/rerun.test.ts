@@ -5,7 +5,7 @@ import { delimiter } from 'node:path';
 import { test } from 'node:test';
 import { readSources } from './sources.ts';
 
-/** The README allows Node 20, which runs no TypeScript. So a command that repeats a failure has to start the project's own Node. */
+/** A seed repeats a failure only on the same Node. So a command that repeats one has to start the project's own Node. */
 
 test('each command that repeats a seed begins with npx or npm', () => {
   const programs = readSources().flatMap(({ path, text }) =>

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { randomInt } from 'node:crypto';
 import { after, before, describe, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { type JobRun, takeTurn } from '../../libs/queue/periodic-job.ts';
 import { keysOf, openRedis } from '../../libs/queue/redis.ts';
 import type { Task } from '../../libs/queue/run.ts';
@@ -34,7 +34,7 @@ describe('the work queue', { concurrency: 4 }, () => {
       { minLength: 100, maxLength: 200 },
     );
     await fc.assert(
-      fc.asyncProperty(storm, async (wakes) => {
+      fc.property(storm, async (wakes) => {
         const running = new Set<string>();
         const overlaps: string[] = [];
         const handler = async ({ key }: Task) => {

@@ -149,7 +149,7 @@ test('a dump that overlaps another backup stalls no write, also while DDL waits'
     await t.test(`it waits for a ${way === 'copy' ? 'dump' : 'clone'}`, async ({ signal }) => {
       // It stops in the middle, as with a slow destination.
       const first = (await open(way, signal))[Symbol.asyncIterator]();
-      for (let bytes = 0; bytes < 10e6; ) bytes += (await first.next()).value.length;
+      for (let bytes = 0; bytes < 10e6;) bytes += (await first.next()).value.length;
       const ddl = await waitingDdl(way);
       const second = text(await open('copy', signal));
       await until('the second waits', () => sessions(waiting).then(Boolean));

@@ -152,7 +152,7 @@ describe('dedicated controllers and partition reassignment', () => {
     await goesOn(t);
     await stream?.stop();
     await eachPartition(async (leader, partition) => {
-      for (let read = 0; read < count; ) {
+      for (let read = 0; read < count;) {
         const { messages } = await once('it is read', () =>
           leader.ask((connection) => fetchFrom(connection, topic, partition, BigInt(read))),
         );

@@ -36,7 +36,7 @@ async function removeDead(): Promise<void> {
   for (const { id } of dead) await ask('RemovePodSandbox', { podSandboxId: id });
 }
 
-for (let failures = 0; failures < 30; ) {
+for (let failures = 0; failures < 30;) {
   await removeDead().then(
     () => (failures = 0),
     () => (failures += 1),

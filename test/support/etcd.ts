@@ -161,7 +161,7 @@ async function waitUntilReady(child: ChildProcess, endpoint: string, login?: Log
   });
   const client = connectEtcd(endpoint, { timeoutMs: 1000, login });
   try {
-    for (const deadlineMs = Date.now() + 20_000; Date.now() < deadlineMs && !hasExited(child); ) {
+    for (const deadlineMs = Date.now() + 20_000; Date.now() < deadlineMs && !hasExited(child);) {
       try {
         if ((await client.status()).leaderId !== '0') return;
         failure = 'no leader';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { resourceTypeOf } from '../../kube/definition.ts';
 import { createMemoryKube } from '../../kube/memory-kube.ts';
 import { type KubeObject, labels, type ResourceType, resourceTypes } from '../../kube/object.ts';
@@ -182,18 +182,15 @@ test('only masked data reaches the copy, wherever a refresh is interrupted', asy
     { arbitrary: names(faults), weight: 2 },
   );
   await fc.assert(
-    fc.asyncProperty(
-      fc.array(fc.tuple(event, fc.nat(99)), { minLength: 20, maxLength: 80 }),
-      async (history) => {
-        const it = world();
-        const actions: Record<string, (pick: number) => unknown> = { ...it.events, ...it.faults };
-        for (const [name, pick] of history) await actions[name]?.(pick);
-        it.edit('good');
-        assert.equal((await it.rest()).reason, 'Complete');
-        assert.deepEqual([...new Set(it.published)], ['masked']);
-        assert.deepEqual(it.children(), []);
-      },
-    ),
+    fc.property(fc.array(fc.tuple(event, fc.nat(99)), { minLength: 20, maxLength: 80 }), async (history) => {
+      const it = world();
+      const actions: Record<string, (pick: number) => unknown> = { ...it.events, ...it.faults };
+      for (const [name, pick] of history) await actions[name]?.(pick);
+      it.edit('good');
+      assert.equal((await it.rest()).reason, 'Complete');
+      assert.deepEqual([...new Set(it.published)], ['masked']);
+      assert.deepEqual(it.children(), []);
+    }),
     { numRuns: 200, seed: Number(process.env['SEED'] ?? 1) },
   );
 });

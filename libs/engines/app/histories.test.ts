@@ -1,5 +1,5 @@
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { resourceTypes } from '../../kube/object.ts';
 import { anyProgram } from '../../members/simulator/any-program.ts';
 import { type Simulator, simulatedNode } from '../../members/simulator/node.ts';

@@ -1,5 +1,5 @@
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { resourceTypeOf } from '../../kube/definition.ts';
 import { controllerOf, labels, resourceTypes } from '../../kube/object.ts';
 import { type Disk, type SimulatedNode, simulatedNode } from '../../members/simulator/node.ts';

@@ -41,7 +41,7 @@ const read = (call: Call, { from = '00', to = '00' }: Bounds<string>, options: o
 
 async function checksumAt(call: Call, { from, to }: Keys): Promise<Checksum> {
   let [count, sum, revisions] = [0, 0n, 0n];
-  for (let next = from; ; ) {
+  for (let next = from; ;) {
     const { kvs, more } = await read(call, { from: next, to }, { limit: pageKeys });
     for (const { key, value, modRevision } of kvs.filter(({ lease }) => lease === '0'))
       [count, sum, revisions] = [count + 1, sum + hashOf([key, value]), revisions + BigInt(modRevision)];

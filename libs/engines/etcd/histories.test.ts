@@ -1,5 +1,5 @@
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { createCa } from '../../certificates/ca.ts';
 import { type KubeObject, resourceTypes } from '../../kube/object.ts';
 import { dataOf } from '../../members/auth/password.ts';

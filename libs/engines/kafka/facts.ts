@@ -176,7 +176,7 @@ export function partitionsFact(
   const isOnItsWay = (each: Partition) =>
     isMoving(each) && each.wanted.every((number) => brokers.includes(number));
   const leaderless = partitions.filter((each) => !hasLeader(each)).map(nameOf);
-  const firstLeaderless = leaderless[0] && leaderless.reduce((first, name) => (name < first ? name : first));
+  const firstLeaderless = leaderless.toSorted()[0];
   const unwritable = partitions.filter(
     (each) =>
       each.copies.length > 1 &&

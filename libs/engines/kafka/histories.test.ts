@@ -1,5 +1,5 @@
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { resourceTypeOf } from '../../kube/definition.ts';
 import { resourceTypes } from '../../kube/object.ts';
 import { externalFact } from '../../members/objects/services.ts';

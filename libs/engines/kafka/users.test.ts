@@ -126,7 +126,7 @@ for (const members of [1, 3])
       const before = reported();
       let publishedAtMs = Number.POSITIVE_INFINITY;
       edit(change);
-      for (let isDone = false; !isDone; ) {
+      for (let isDone = false; !isDone;) {
         const { reason, steps } = await pass();
         if (reported() === port) publishedAtMs = Math.min(publishedAtMs, nowMs());
         assert.ok(takes(reported()), `${reason}: clients of ${reported()} are rejected`);

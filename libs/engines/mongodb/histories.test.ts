@@ -1,5 +1,5 @@
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { simulatedNode } from '../../members/simulator/node.ts';
 import { runsAsAsked } from '../../members/testing/default-history.ts';
 import { testDepartures } from '../../members/testing/departures.ts';

@@ -1,5 +1,5 @@
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { resourceTypes } from '../../kube/object.ts';
 import { simulatedNode } from '../../members/simulator/node.ts';
 import { labelledPrimaries } from '../../members/testing/client-checks.ts';

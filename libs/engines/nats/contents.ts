@@ -60,7 +60,7 @@ async function* messagesIn(
   const oldestMs = maxAgeMs > 0 ? expiryHorizonMs() - maxAgeMs : 0;
   const isLasting = ({ time, hdrs = '' }: Stored): boolean =>
     Date.parse(time) >= oldestMs && !(allowsTtl && /^Nats-TTL: *\d/m.test(atob(hdrs)));
-  for (let [next, requests] = [from, 1]; next < end; ) {
+  for (let [next, requests] = [from, 1]; next < end;) {
     const replies = await Promise.all(
       Array.from({ length: requests }, (_, index) => messageFrom(client, stream, next + index)),
     );

@@ -1,5 +1,5 @@
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { labels, resourceTypes } from '../../kube/object.ts';
 import { simulatedNode } from '../../members/simulator/node.ts';
 import { continuousBackup } from '../../members/spec/backup.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { podReplaced } from '../../../test/support/recorded.ts';
 import type { RecordingEntry } from '../../reconciler/recording.ts';
 import { type Availability, availabilityIn, uptimeOf } from './availability.ts';
@@ -84,9 +84,9 @@ test('a cluster that does not come back after a stop is down', () => {
   assert.deepEqual([counted, least, most], [40, 30, 30]);
 });
 
-test('the bounds of every period hold the time in which the cluster was down', () => {
+test('the bounds of every period hold the time in which the cluster was down', async () => {
   const minute = fc.integer({ min: 0, max: 60 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.boolean(), { minLength: 12, maxLength: 12 }), minute, minute, (downs, a, b) => {
       const [from, to] = [Math.min(a, b), Math.max(a, b)];
       // Each state lasts for five minutes, and is seen in each of them.

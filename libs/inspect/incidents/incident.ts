@@ -1,13 +1,7 @@
 /** What `quorate incidents --json` prints. docs/reference/incidents.md describes it. Times are ISO 8601 in UTC. */
 
 export type IncidentKind =
-  | 'Failover'
-  | 'QuorumLost'
-  | 'Unavailable'
-  | 'MemberDown'
-  | 'Blocked'
-  | 'OperationFailed'
-  | 'BackupMissed';
+  'Failover' | 'QuorumLost' | 'Unavailable' | 'MemberDown' | 'Blocked' | 'OperationFailed' | 'BackupMissed';
 
 export type CauseKind =
   | 'Node'

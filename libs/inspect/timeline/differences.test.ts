@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { differences } from './differences.ts';
 import { observations } from './observations.ts';
 import { fold, phrase } from './text.ts';
@@ -8,9 +8,9 @@ import { fold, phrase } from './text.ts';
 const fields = (before: unknown, after: unknown) => differences(before, after).map(phrase);
 const observed = (before: unknown, after: unknown) => observations(differences(before, after));
 
-test('values have differences if and only if they are unequal, in both directions', () => {
+test('values have differences if and only if they are unequal, in both directions', async () => {
   const json = fc.jsonValue();
-  fc.assert(
+  await fc.assert(
     fc.property(json, json, (one, other) => {
       assert.deepEqual(differences(one, structuredClone(one)), []);
       assert.equal(differences(one, other).length === 0, differences(other, one).length === 0);

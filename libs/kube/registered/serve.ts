@@ -130,7 +130,7 @@ async function serveUntilStopped(
   log: Log,
   signal: AbortSignal,
 ): Promise<void> {
-  for (let attempt = 0; !signal.aborted; ) {
+  for (let attempt = 0; !signal.aborted;) {
     const startedMs = performance.now();
     let kube: WatchableKube | undefined;
     try {

@@ -12,7 +12,7 @@ export function byteReader(source: AsyncIterable<Buffer>): ByteReader {
   const blocks = source[Symbol.asyncIterator]();
   let rest: Buffer = Buffer.alloc(0);
   async function* slices(bytes: number): AsyncGenerator<Buffer> {
-    for (let left = bytes; left > 0; ) {
+    for (let left = bytes; left > 0;) {
       if (rest.length === 0) {
         const next = await blocks.next();
         if (next.done) return;

@@ -21,7 +21,7 @@ export async function findRetained(
     rules.firstNumber - 1,
     ...listed.flatMap((name) => memberNumber(key.name, name) ?? []),
   );
-  for (let free = 0; claim && free < members; ) {
+  for (let free = 0; claim && free < members;) {
     const name = memberName(key.name, ++number);
     // If it cannot be read, creating it reports the collision.
     const found = await kube.get(resourceTypes.claim, key.namespace, name, signal).catch(() => undefined);

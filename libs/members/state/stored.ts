@@ -107,9 +107,7 @@ const stateSchema = z.object({
 export type StoredState = z.infer<typeof stateSchema>;
 
 export type StateFact =
-  | { state: 'absent' }
-  | { state: 'recorded'; notes: StoredState }
-  | { state: 'damaged'; text: string };
+  { state: 'absent' } | { state: 'recorded'; notes: StoredState } | { state: 'damaged'; text: string };
 
 /** Rejects state with more initial members than the kind allows. Quorate cannot have written it. */
 export function parseState(

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { messageOf } from '../../errors/catalogue.ts';
 import type { Engine, Plan } from '../../reconciler/contract.ts';
 import type { TakesPart } from '../simulator/network.ts';
@@ -120,15 +120,18 @@ export async function runHistories<Spec, Actions extends Scenario<Spec>>(
     head: fc.integer({ min: 0, max: 20 }),
     moments: fc.array(moment, { maxLength: 60, size: 'max' }),
   });
-  const report = <Input>(result: fc.RunDetails<Input>) => {
-    if (!result.failed) return;
-    const rerun = `SEED=${seed} STORY=${result.counterexamplePath} RUNS=1 npx node --test ${scenarios.file}`;
-    throw new Error(
-      `${messageOf(result.errorInstance)}\n${fc.defaultReportMessage(result)}\nRun it again: ${rerun}`,
-    );
-  };
+  const report: fc.UniversalPlugin = () => ({
+    onAllRunsComplete(result) {
+      if (!result.failed) return;
+      const rerun = `SEED=${seed} STORY=${result.counterexamplePath} RUNS=1 npx node --test ${scenarios.file}`;
+      const history = fc.stringify(result.counterexample);
+      throw new Error(
+        `${messageOf(result.errorInstance)}\nCounterexample: ${history}\nRun it again: ${rerun}`,
+      );
+    },
+  });
   await fc.assert(
-    fc.asyncProperty(scenario, async ({ spec, hasLocalVolumes, isSettled, head, moments }) => {
+    fc.property(scenario, async ({ spec, hasLocalVolumes, isSettled, head, moments }) => {
       const runner = new HistoryRunner(scenarios, spec);
       addNodes(runner.scenario.node, hasLocalVolumes);
       if (isSettled) await rest(runner);
@@ -141,7 +144,7 @@ export async function runHistories<Spec, Actions extends Scenario<Spec>>(
     {
       seed,
       numRuns,
-      reporter: report,
+      plugins: [report],
       endOnFailure: process.env['SHRINK'] === 'no',
       ...(process.env['STORY'] && { path: process.env['STORY'], endOnFailure: true }),
     },
@@ -154,10 +157,10 @@ export async function runHistories<Spec, Actions extends Scenario<Spec>>(
   const fault = fc.constantFrom('nodeDeleted', 'nodeOffForAnHour', 'nodeDrained');
   const kinds = fc.constantFrom('local', 'zonal', 'network');
   await fc.assert(
-    fc.asyncProperty(scenarios.spec, kinds, fault, fc.nat(3), (spec, volumes, what, pick) =>
+    fc.property(scenarios.spec, kinds, fault, fc.nat(3), (spec, volumes, what, pick) =>
       survivesAsForecast(new HistoryRunner(scenarios, spec), volumes, what, pick),
     ),
-    { seed, numRuns: Math.ceil(numRuns / 6), reporter: report, endOnFailure: true },
+    { seed, numRuns: Math.ceil(numRuns / 6), plugins: [report], endOnFailure: true },
   );
 }
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { mergeApplied, removeFields } from './apply.ts';
 import { changedFields, difference, fieldsOf, intersection, pathsOf, union } from './fieldset.ts';
 import type { Schema } from './schema.ts';
@@ -119,8 +119,8 @@ describe('sets of fields', () => {
     { requiredKeys: [], noNullPrototype: true },
   );
 
-  test('behave as sets', () => {
-    fc.assert(
+  test('behave as sets', async () => {
+    await fc.assert(
       fc.property(value, value, (a, b) => {
         const [left, right] = [fieldsOf(a, schema), fieldsOf(b, schema)];
         const leaves = (set: typeof left) => new Set(pathsOf(set));
@@ -131,8 +131,8 @@ describe('sets of fields', () => {
     );
   });
 
-  test('applying twice changes nothing the second time', () => {
-    fc.assert(
+  test('applying twice changes nothing the second time', async () => {
+    await fc.assert(
       fc.property(value, value, (live, applied) => {
         const once = mergeApplied(live, applied, schema);
         assert.deepEqual(mergeApplied(once, applied, schema), once);
@@ -140,8 +140,8 @@ describe('sets of fields', () => {
     );
   });
 
-  test('applying fields and then omitting them restores the object', () => {
-    fc.assert(
+  test('applying fields and then omitting them restores the object', async () => {
+    await fc.assert(
       fc.property(value, (applied) => {
         // An empty field set means the whole value, which is never removed.
         fc.pre(Object.keys(applied).length > 0);

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expand } from './expand.ts';
 
 test('references are replaced, unknown ones stay, $$ escapes', () => {
@@ -10,11 +10,13 @@ test('references are replaced, unknown ones stay, $$ escapes', () => {
   assert.equal(expand('$(toString)', variables), '$(toString)', 'what every object inherits is no variable');
 });
 
-test('text without a dollar sign stays as it is', () => {
+test('text without a dollar sign stays as it is', async () => {
   const plain = fc.string().filter((text) => !text.includes('$'));
-  fc.assert(fc.property(plain, (text) => expand(text, { A: '1' }) === text));
+  await fc.assert(fc.property(plain, (text) => expand(text, { A: '1' }) === text));
 });
 
-test('expanding an escaped text returns the original', () => {
-  fc.assert(fc.property(fc.string(), (text) => expand(text.replaceAll('$', '$$$$'), { A: '1' }) === text));
+test('expanding an escaped text returns the original', async () => {
+  await fc.assert(
+    fc.property(fc.string(), (text) => expand(text.replaceAll('$', '$$$$'), { A: '1' }) === text),
+  );
 });

@@ -76,7 +76,7 @@ export class ServiceProxy {
     ] as const) {
       listener.sockets.add(socket);
       socket.setNoDelay(true);
-      // An error on one side closes the other. Do not reset it: Node 24 may then never finish closing the handle, and
+      // An error on one side closes the other. Do not reset it: Node may then never finish closing the handle, and
       // spins forever at exit.
       socket.on('error', () => other.destroy());
       socket.on('close', () => {

@@ -29,7 +29,7 @@ export async function startOfFile(stretch: Stretch, logFile: string): Promise<nu
   const { before: begun } = await split(stretch, ({ file }) => file <= logFile);
   if (!begun) return undefined;
   // A needed file is needed from its beginning. Parts of an earlier one may have been archived again in between.
-  for (let lowest = begun.file; ; ) {
+  for (let lowest = begun.file; ;) {
     const needed = lowest;
     const { before, after = begun } = await split(stretch, ({ file }) => file < needed);
     if (before && before.number >= after.number)

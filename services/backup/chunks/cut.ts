@@ -56,7 +56,7 @@ async function* byFile(part: string, reader: ByteReader): AsyncGenerator<Chunk> 
       small.bytes += data.length;
       continue;
     }
-    for (let done = 0; done < bytes; ) {
+    for (let done = 0; done < bytes;) {
       const before = done === 0 ? header : undefined;
       const length = Math.min(maxChunkBytes - (before?.length ?? 0), bytes - done);
       const data = await reader.read(length, before);
@@ -86,7 +86,7 @@ function cutIn(data: Buffer): number {
 async function* byContent(part: string, reader: ByteReader, first: Buffer): AsyncGenerator<Chunk> {
   // A chunk that does not begin at such a cut has only its distance from the last one.
   let key: string | undefined = keyOf(part);
-  for (let rest = first; ; ) {
+  for (let rest = first; ;) {
     const window = await reader.read(maxChunkBytes - rest.length, rest);
     free(rest);
     if (window.length === 0) return;

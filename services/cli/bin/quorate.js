@@ -4,7 +4,7 @@ import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 
-if (Number.parseInt(process.versions.node, 10) >= 24) {
+if (Number.parseInt(process.versions.node, 10) >= 26) {
   // A checkout has the sources, and the package what is compiled of them.
   const source = new URL('../main.ts', import.meta.url);
   await import(existsSync(source) ? source.href : '../../../dist/services/cli/main.js');
@@ -20,7 +20,7 @@ function newerNode() {
     return createRequire(import.meta.url).resolve(`node-${process.platform}-${process.arch}/bin/node`);
   } catch {
     console.error(
-      `quorate: this is Node ${process.versions.node}. Quorate needs Node 24, which it brings only on Linux.`,
+      `quorate: this is Node ${process.versions.node}. Quorate needs Node 26, which it brings only on Linux.`,
     );
     process.exit(1);
   }

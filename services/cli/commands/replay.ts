@@ -252,7 +252,7 @@ async function walk(results: Result[], isVerbose: boolean): Promise<Result[]> {
         ? detailLines(result, paint, true)
         : screenLines(viewAt(decisions, result.decision), result.replayed, paint);
       printLines([...(index > 0 ? [''] : []), ...lines, ''].join('\n'));
-      for (let isNext = index === results.length - 1; !isNext; ) {
+      for (let isNext = index === results.length - 1; !isNext;) {
         input.setPrompt(
           paint(
             'dim',

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { amountsOf, type UsageSample } from '../../../libs/usage/sample.ts';
 import { account, hourMs } from './account.ts';
 import { cellsOf, gapLine } from './lines.ts';
@@ -80,15 +80,11 @@ test('availability follows the earlier columns, is rounded outwards, and is empt
 
 test('no moment counts twice or not at all, whenever samples were taken', () =>
   fc.assert(
-    fc.asyncProperty(
-      fc.array(fc.integer({ min: -120, max: 400 })),
-      fc.boolean(),
-      async (minutes, isHourly) => {
-        const samples = minutes.map((minute) => ({ ...sampleAt(0, 1), atMs: minute * 60_000 }));
-        const holdings = [{ key, sinceMs: -1, amounts: amountsOf({ cpuAsked: 1 }) }];
-        const { rows } = await account(samples, holdings, { ...wanted, isHourly });
-        const coreHours = rows.map(({ amountHours }) => amountHours[0]?.toFixed(6));
-        assert.deepEqual(coreHours, isHourly ? Array(5).fill('1.000000') : ['5.000000']);
-      },
-    ),
+    fc.property(fc.array(fc.integer({ min: -120, max: 400 })), fc.boolean(), async (minutes, isHourly) => {
+      const samples = minutes.map((minute) => ({ ...sampleAt(0, 1), atMs: minute * 60_000 }));
+      const holdings = [{ key, sinceMs: -1, amounts: amountsOf({ cpuAsked: 1 }) }];
+      const { rows } = await account(samples, holdings, { ...wanted, isHourly });
+      const coreHours = rows.map(({ amountHours }) => amountHours[0]?.toFixed(6));
+      assert.deepEqual(coreHours, isHourly ? Array(5).fill('1.000000') : ['5.000000']);
+    }),
   ));

@@ -56,7 +56,7 @@ export async function account(
     const name = wanted.nameOf(key);
     if (name === undefined) return;
     counted.add(key);
-    for (let atMs = period.fromMs; atMs < period.toMs; ) {
+    for (let atMs = period.fromMs; atMs < period.toMs;) {
       const hourStartMs = atMs - (atMs % hourMs);
       const fromMs = wanted.isHourly ? Math.max(hourStartMs, wanted.fromMs) : wanted.fromMs;
       const toMs = wanted.isHourly ? Math.min(hourStartMs + hourMs, wanted.toMs) : wanted.toMs;

@@ -81,7 +81,7 @@ const batch = 200;
 
 async function keepWaiting(stand: Stand, clusters: readonly Cluster[], signal: AbortSignal): Promise<void> {
   const enough = Math.min(enoughWaiting, clusters.length / 2);
-  for (let next = 0; !signal.aborted; ) {
+  for (let next = 0; !signal.aborted;) {
     const { waiting } = await stand.tasks.counts();
     if (waiting >= enough) await sleep(10);
     else {

@@ -57,7 +57,7 @@ scenario(
     phase('clients take all connections: Quorate still gets in, and the pod stays ready', async () => {
       const holders = [await asRoot(pod(leader()))];
       await holders[0]?.query('SET GLOBAL max_connections = 10');
-      for (let more = true; more; )
+      for (let more = true; more;)
         more = await asRoot(pod(leader())).then(
           (each) => holders.push(each) > 0,
           () => false,

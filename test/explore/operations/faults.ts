@@ -318,7 +318,7 @@ export const shortStalls: Operation = {
     const folder = pod && (await disk(run, 'path', pod.metadata.name));
     if (!folder) throw new Error('the leader has no volume');
     run.round.undisturbed = run.cluster.members;
-    for (const endMs = Date.now() + seconds * 1000; Date.now() < endMs; ) {
+    for (const endMs = Date.now() + seconds * 1000; Date.now() < endMs;) {
       const load = run.attempt(run.application.saturate(25));
       await run.sleep(5000);
       // Not by disk.sh, whose kubectl would lengthen the stall. Writes wait from the start of the freeze.

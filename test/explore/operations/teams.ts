@@ -130,7 +130,7 @@ async function addTeam(run: Run, team: string): Promise<Binding | undefined> {
 }
 
 async function fill(run: Run, state: Teams, batches: number): Promise<void> {
-  for (const end = state.batches + batches; state.batches < end; ) {
+  for (const end = state.batches + batches; state.batches < end;) {
     const count = Math.min(8, end - state.batches);
     await run.application.runAs(
       state.bindings.shop,

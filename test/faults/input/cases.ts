@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { type Definition, type Path, pathText } from './definition.ts';
 import { type Edit, edited, mergePatchOf, write } from './edit.ts';
 import { annotationEdits, metadataEdits } from './envelope.ts';
@@ -21,10 +21,14 @@ export interface Case {
 }
 
 /** Makes cases by their numbers. `present` is the spec that is edited. */
-export function caseMaker(definition: Definition, present: object, seed: number): (number: number) => Case {
+export function caseMaker(
+  definition: Definition,
+  present: object,
+  seed: number,
+): (number: number) => Promise<Case> {
   const any = anyCase(definition, present);
-  return (number) => {
-    const [found] = fc.sample(any, { seed: seed + number * 7919, numRuns: 1 });
+  return async (number) => {
+    const [found] = await fc.sample(any, { seed: seed + number * 7919, numRuns: 1 });
     if (!found) throw new Error('there is always a case');
     return { ...found, number };
   };

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Definition } from './definition.ts';
 import { type Edit, Raw } from './edit.ts';
 import type { Expected } from './families.ts';

@@ -91,7 +91,7 @@ for (const definition of readDefinitions()) {
     const { kube } = cluster.node;
     const type = typeOf(definition.kind as TenantKind);
     const valid = { cluster: { kind: cluster.engine.resource.kind, name: 'example' }, ...own };
-    for (const given of numbers.map(caseMaker(definition, valid, seed))) {
+    for (const given of await Promise.all(numbers.map(caseMaker(definition, valid, seed)))) {
       const metadata = { namespace: 'default', name: `case-${given.number}`, generation: 1 };
       const resource = { apiVersion: 'quorate.io/v1alpha1', kind: type.kind, metadata, spec: valid };
       const edits = given.edits.filter(({ path }) => path[0] === 'spec' && path.length > 1);
@@ -123,7 +123,7 @@ for (const definition of readDefinitions().filter(({ kind }) => !(kind in relate
     const key = { engine: engine.name, namespace: 'default', name: 'example' };
     const names = { id: 'pass', traceId: 'trace', worker: 'test', wokenBy: [], digestKey: 'a key' };
     let refused = 0;
-    for (const given of numbers.map(make)) {
+    for (const given of await Promise.all(numbers.map(make))) {
       const edits = given.edits.filter(({ path }) => path[0] === 'spec' && path.length > 1);
       const { spec } = JSON.parse(write(edits.reduce(edited, resource)));
       for (const [index, type] of types.entries()) {

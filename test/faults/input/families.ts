@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { hugeNumbers, oddTexts, ofAnotherType, outOfBounds, unknownNames } from './bad.ts';
 import { type Definition, type Site, sitesOf } from './definition.ts';
 import { type Edit, Raw } from './edit.ts';

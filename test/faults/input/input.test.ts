@@ -64,7 +64,7 @@ for (const definition of readDefinitions().filter(({ kind }) => kind === 'EtcdCl
     const work = async (name: string, size: number, mine: Iterator<number>) => {
       const lane = await openLane(seen, t, sender, definition, { name, size });
       for (let next = mine.next(); !next.done && failures.length < maxFailures; next = mine.next()) {
-        const given = make(next.value);
+        const given = await make(next.value);
         const before = performance.now();
         try {
           const outcome: Outcome = await lane.run(given);

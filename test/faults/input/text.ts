@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /** Malformed request bodies, as a proxy, an editor or a program might produce. */
 

@@ -9,7 +9,7 @@ here=$(cd "$(dirname "$0")" && pwd)
 command -v apt-get >/dev/null || fail 'the test cluster needs Debian or a derivative'
 [ -x "$KUBE_BIN/coredns" ] || command -v micromamba >/dev/null ||
   fail 'micromamba is not on PATH. It installs Kubernetes from conda-forge: see https://mamba.readthedocs.io'
-command -v go >/dev/null || fail 'go is not on PATH. Go 1.26 builds the CSI sidecars'
+command -v go >/dev/null || fail 'go is not on PATH. Go 1.27 builds the CSI sidecars'
 case ${KUBE_VARIANT:-} in '' | ipv6 | mesh) ;; *) fail 'KUBE_VARIANT must be ipv6 or mesh' ;; esac
 case ${1:-} in '') ;; --check) exit 0 ;; *) usage ;; esac
 "$here/down.sh" >/dev/null 2>&1 || true

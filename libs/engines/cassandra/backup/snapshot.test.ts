@@ -40,7 +40,7 @@ async function openServer(t: TestContext, answers: Record<string, () => Rows>): 
   const server = createServer((socket) => {
     let left = Buffer.alloc(0);
     socket.on('error', () => undefined);
-    socket.on('data', (block) => {
+    socket.on('data', (block: Buffer) => {
       left = Buffer.concat([left, block]);
       while (left.length >= 9 && left.length >= 9 + left.readInt32BE(5)) {
         const request = left.subarray(0, 9 + left.readInt32BE(5));

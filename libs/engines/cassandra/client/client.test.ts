@@ -29,7 +29,7 @@ async function openServer(answers: number, isFrozen: boolean) {
   let left = answers;
   const server = createServer((socket) => {
     sockets.push(socket.unref().on('error', () => undefined));
-    socket.on('data', ([version = 0, , high = 0, low = 0, asked]) => {
+    socket.on('data', ([version = 0, , high = 0, low = 0, asked]: Buffer) => {
       if (left-- > 0) {
         const [code, body] =
           asked === query ? [result, rows] : asked === options ? [supported, ints(0)] : [ready, ints()];

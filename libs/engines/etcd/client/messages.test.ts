@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { fromHexId, prefixEnd, toHexId, toMembers, toStatus } from './messages.ts';
 
 test('a member id is printed as etcdctl prints it: hexadecimal, lower case, not padded', () => {
@@ -9,8 +9,8 @@ test('a member id is printed as etcdctl prints it: hexadecimal, lower case, not 
   assert.equal(toHexId('0'), '0');
 });
 
-test('every 64-bit ID survives a round trip', () => {
-  fc.assert(
+test('every 64-bit ID survives a round trip', async () => {
+  await fc.assert(
     fc.property(fc.bigInt({ min: 0n, max: 2n ** 64n - 1n }), (id) => {
       assert.equal(fromHexId(toHexId(String(id))), String(id));
     }),
@@ -68,9 +68,9 @@ test('an alarm about a member that etcd does not know has no id', () => {
   assert.deepEqual(alarms, [{ memberId: '0', kind: 'CORRUPT' }]);
 });
 
-test('the end of a prefix is after every key of that prefix and not after any other', () => {
+test('the end of a prefix is after every key of that prefix and not after any other', async () => {
   const bytes = fc.uint8Array({ minLength: 1, maxLength: 4 }).map((array) => Buffer.from(array));
-  fc.assert(
+  await fc.assert(
     fc.property(bytes, fc.uint8Array({ maxLength: 3 }), bytes, (prefix, rest, other) => {
       const end = prefixEnd(prefix);
       // For etcd an end of one zero byte means no end.

@@ -150,7 +150,7 @@ export async function* messagesOf(
       return { messages: [], next };
     }
   };
-  for (let untilMs = performance.now() + longestHoldMs; from < end; ) {
+  for (let untilMs = performance.now() + longestHoldMs; from < end;) {
     const found = await askAbout(brokers, topic, index, fetch);
     if (!found) return;
     yield found.messages;

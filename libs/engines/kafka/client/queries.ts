@@ -11,7 +11,7 @@ import { internalFact, isInternal } from '../internal-topics.ts';
 import { nextMoves } from '../reassignment.ts';
 import { metadataOf } from './metadata.ts';
 import { isRefusal } from './refusals.ts';
-import { timeoutMs } from './requests.ts';
+import { type Features, timeoutMs } from './requests.ts';
 import { settingsOf, topicResource } from './topics.ts';
 
 /** Cluster-wide queries to controllers and brokers. */
@@ -133,7 +133,10 @@ export async function partitionsOf(
   return { partitions, brokers: numbers, ...zonesFact(brokers) };
 }
 
-export async function featuresOf(connection: Kafka.Connection, kafka: typeof Kafka) {
+export async function featuresOf(
+  connection: Kafka.Connection,
+  kafka: typeof Kafka,
+): Promise<{ known: Features; held: Record<string, [number, number]> }> {
   const { supportedFeatures: known = [], finalizedFeatures = [] } = await kafka.apiVersionsV3.api.async(
     ...([connection, 'quorate', '1'] as const),
   );

@@ -6,7 +6,7 @@ import type { Listener } from '../tls.ts';
 /** Requests that the client library lacks. Each follows the message definition of the same name in Kafka's source. */
 
 type Parse = Kafka.ResponseParser<void>;
-type Features = NonNullable<Kafka.apiVersionsV3.ApiVersionsResponse['supportedFeatures']>;
+export type Features = { name: string; minVersion: number; maxVersion: number }[];
 type Voter = Pick<ControllerFact, 'number' | 'directory'>;
 
 const appendListeners = (writer: Kafka.Writer, listeners: Listener[]): Kafka.Writer =>

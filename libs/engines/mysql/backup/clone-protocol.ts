@@ -57,7 +57,7 @@ async function connect(donor: Donor) {
   const reader = byteReader(socket);
   async function receive(): Promise<Buffer> {
     let packet: Buffer | undefined;
-    for (let length = 0xffffff; length === 0xffffff; ) {
+    for (let length = 0xffffff; length === 0xffffff;) {
       const header = await reader.read(4);
       const before = packet?.length ?? 0;
       length = header.length < 4 ? 1 : header.readUIntLE(0, 3);

@@ -56,7 +56,7 @@ export function openArchive(link: SourceLink, archive: Archive): SourceSession {
       const all = archivedEvents(archive({ file, offset: 0 }));
       // Previous_gtids means nothing to a replica, and may repeat.
       let keepAlive: Buffer | undefined;
-      for (let next = all.next(); ; ) {
+      for (let next = all.next(); ;) {
         const result = await orSilence(next, ended);
         if (result?.done) return;
         const event = result?.value ?? keepAlive;

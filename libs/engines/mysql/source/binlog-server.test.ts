@@ -34,7 +34,7 @@ const dump = packet(dumpCommand(''));
 async function answersTo(socket: Socket, request?: Buffer): Promise<Buffer[]> {
   if (request) socket.write(request);
   const payloads: Buffer[] = [];
-  for (let rest = Buffer.concat(await socket.toArray()); rest.length > 0; ) {
+  for (let rest = Buffer.concat(await socket.toArray()); rest.length > 0;) {
     const end = 4 + rest.readUIntLE(0, 3);
     payloads.push(rest.subarray(4, end));
     rest = rest.subarray(end);

@@ -98,7 +98,7 @@ function wireOf(plain: Socket, ended: AbortSignal) {
   async function bytes(count: number): Promise<Buffer> {
     if (count === 0 || count > maxRequestBytes) throw new Error(`a request has ${count} bytes`);
     const blocks: Buffer[] = [];
-    for (let left = count; left > 0; ) {
+    for (let left = count; left > 0;) {
       // While bytes are left in the buffer, 'readable' fires at once, and the loop would starve all I/O.
       const block: Buffer | null = socket.read(Math.min(left, socket.readableLength));
       if (block) blocks.push(block);

@@ -10,7 +10,7 @@ const closingWithoutEscapes: Record<string, RegExp> = { ...closing, "'": /'/g, '
 function openAfter(line: string, before: string | undefined, hasEscapes: boolean): string | undefined {
   const ends = hasEscapes ? closing : closingWithoutEscapes;
   let open = before;
-  for (let at = 0; ; ) {
+  for (let at = 0; ;) {
     const pattern = open === undefined ? opening : ends[open];
     if (!pattern) return open;
     pattern.lastIndex = at;

@@ -179,7 +179,7 @@ async function backupSourceOf(
   access: BackupAccess,
 ): Promise<Server> {
   for (const replica of replicas) {
-    for (const endMs = performance.now() + catchUpMs; performance.now() < endMs; ) {
+    for (const endMs = performance.now() + catchUpMs; performance.now() < endMs;) {
       const position = await serverAt(replica.host, access)
         .shows()
         .catch(() => undefined);

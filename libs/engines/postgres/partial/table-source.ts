@@ -132,7 +132,7 @@ export async function addMissingObjects(
       (error: unknown) => undefinedCodes.includes(codeOf(error)) || Promise.reject(error),
     );
   // Each move can change the names of the others.
-  for (let isComplete = false; !isComplete; ) {
+  for (let isComplete = false; !isComplete;) {
     isComplete = true;
     for (const needed of await scratch.run<Needed>(neededObjects, [staging])) {
       if (!(await isMissing(needed))) continue;

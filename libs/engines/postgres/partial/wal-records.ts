@@ -65,7 +65,7 @@ export async function readRecords(
         open.missing -= part.length;
         if (open.missing === 0) emit(Buffer.concat(open.parts), magic);
       }
-      for (at += aligned(left); at + 4 <= page.length; ) {
+      for (at += aligned(left); at + 4 <= page.length;) {
         const length = page.readUInt32LE(at);
         if (length < recordHeaderBytes) break;
         const bytes = page.subarray(at, at + length);
@@ -161,7 +161,7 @@ function repeat(output: number[], distance: number, length: number): void {
 /** Each bit of a control byte says whether the next item is a literal or a match. */
 function pglz(input: Buffer): Buffer {
   const output: number[] = [];
-  for (let at = 0; at < input.length; ) {
+  for (let at = 0; at < input.length;) {
     const control = input.readUInt8(at++);
     for (let bit = 0; bit < 8 && at < input.length; bit++) {
       const first = input.readUInt8(at++);

@@ -72,7 +72,7 @@ export function archiveFeed(
 
 async function feed(reader: Reader, member: Database, own: Side): Promise<Fed> {
   const { due, held } = reader;
-  for (const endMs = Date.now() + workMs; Date.now() < endMs && !reader.problem; ) {
+  for (const endMs = Date.now() + workMs; Date.now() < endMs && !reader.problem;) {
     const [block] = due;
     if (!block) {
       reader.next ??= reader.blocks.next();

@@ -126,7 +126,7 @@ export function physicalCopy(
 async function convert(copy: Copy, cutover: string): Promise<void> {
   const { link } = copy;
   await restartWith(copy, convertFile, cutover);
-  for (let busyMs = Date.now(); Date.now() - busyMs < 20_000 && String(link.order().sinceMs) === cutover; ) {
+  for (let busyMs = Date.now(); Date.now() - busyMs < 20_000 && String(link.order().sinceMs) === cutover;) {
     const state = await stateOf(copy).catch(codeOf);
     if (typeof state !== 'string' && state.replayed === null) return;
     if (restartCodes.includes(String(state))) busyMs = Date.now();

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { SyncStandbys } from '../facts.ts';
 import type { State } from '../state.ts';
 import type { Responding, World } from '../topology.ts';

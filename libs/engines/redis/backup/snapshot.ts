@@ -95,7 +95,7 @@ function read(socket: Socket, host: string) {
       return Number(count);
     },
     async *bytes(count: number): AsyncGenerator<Buffer> {
-      for (let left = count; left > 0; ) {
+      for (let left = count; left > 0;) {
         if (rest.length === 0) rest = await more();
         const block = rest.subarray(0, left);
         rest = rest.subarray(block.length);

@@ -40,7 +40,7 @@ async function holdsWithin(
   signal: AbortSignal,
   isSo: () => Promise<boolean>,
 ): Promise<boolean> {
-  for (const endMs = performance.now() + limitMs; performance.now() < endMs; ) {
+  for (const endMs = performance.now() + limitMs; performance.now() < endMs;) {
     if (await isSo()) return true;
     await sleep(5, undefined, { signal });
   }

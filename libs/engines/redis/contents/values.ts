@@ -60,7 +60,7 @@ const readers: Record<string, Reader> = {
   async *stream({ call, callBuffer }, key) {
     for (const group of await call<unknown[][]>('XINFO', 'GROUPS', key))
       yield ['name', 'pending', 'last-delivered-id'].map((name) => entryIn(group, name));
-    for (let from: Buffer | string | undefined = '-'; from; ) {
+    for (let from: Buffer | string | undefined = '-'; from;) {
       const page: [Buffer, Buffer[]][] = await callBuffer('XRANGE', key, from, '+', 'COUNT', pageItems + 1);
       yield* page.slice(0, pageItems).map((entry) => entry.flat());
       from = page[pageItems]?.[0];

@@ -39,7 +39,7 @@ export function recordState(resource: ResourceDefinition): StepAction<RecordStat
     const text = JSON.stringify(notes);
     const annotations = { [stateAnnotation]: text, ...besideNotes(context.resource, text) };
     const own = { uid, annotations: { ...args.annotations, ...annotations } };
-    for (let version = resourceVersion; ; ) {
+    for (let version = resourceVersion; ;) {
       try {
         await kube.patch(type, namespace, name, { metadata: { ...own, resourceVersion: version } }, signal);
         break;

@@ -54,7 +54,7 @@ const silenceMs = 30_000;
 async function* lines<Line>(name: string, body: object, signal: AbortSignal): AsyncGenerator<Line[]> {
   const response = await post(name, body, signal);
   const reader = response.body?.pipeThrough(new TextDecoderStream()).getReader();
-  for (let rest = ''; reader; ) {
+  for (let rest = ''; reader;) {
     const silence = setTimeout(() => void reader.cancel(), silenceMs);
     const { value } = await reader
       .read()

@@ -63,7 +63,7 @@ async function readTopic(consumer: Consumer): Promise<Record<string, string>> {
     const [start, end] = [starts?.[partition], ends?.[partition]];
     if (start === undefined || end === undefined || end < 0n)
       throw new Error(`partition ${partition} has no offsets`);
-    for (let fetchOffset = start; fetchOffset < end; ) {
+    for (let fetchOffset = start; fetchOffset < end;) {
       const wanted = {
         partition,
         fetchOffset,

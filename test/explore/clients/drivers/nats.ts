@@ -61,7 +61,7 @@ export const driver: Driver = {
         if (!info.cluster?.leader) throw new Error('the stream has no leader');
         const stored: Record<string, string> = {};
         // The leader answers these. A consumer may be placed on a replica that lags.
-        for (const next = { seq: 1, next_by_subj: stream }; next.seq <= info.state.last_seq; ) {
+        for (const next = { seq: 1, next_by_subj: stream }; next.seq <= info.state.last_seq;) {
           const message = await streams.getMessage(stream, next);
           if (!message) break;
           stored[message.seq] = message.string();

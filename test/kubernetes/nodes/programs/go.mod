@@ -1,6 +1,6 @@
 module programs
 
-go 1.26.0
+go 1.27.0
 
 require (
 	github.com/kubernetes-csi/external-attacher/v4 v4.13.1
