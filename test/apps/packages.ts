@@ -55,7 +55,8 @@ export async function install(packages: Packages): Promise<string> {
     });
   if (debian) await installDebianPackages(debian);
   if (pip) {
-    await run('python3', '-m', 'venv', 'python');
+    // In the repository's folder, where `.python-version` applies.
+    await promisify(execFile)('python3', ['-m', 'venv', join(folder, 'python')]);
     await run('python/bin/pip', 'install', '--disable-pip-version-check', '--no-compile', ...pip);
   }
   if (npm)

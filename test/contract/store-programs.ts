@@ -45,7 +45,7 @@ async function install(wanted: string, file: string): Promise<string> {
   ];
   try {
     await (wanted.includes('==')
-      ? run('python3', pip, { cwd: fresh })
+      ? run('python3', pip)
       : // Also pins the dependencies to that date.
         run('npm', [...npm, '--before=2026-12-10', wanted], { cwd: fresh }));
     await rename(fresh, folder).catch((error) => {

@@ -8,7 +8,7 @@ kind: App
 metadata: { name: master, namespace: spark }
 spec:
   members: 1
-  image: docker.io/apache/spark:4.0.1
+  image: docker.io/apache/spark:4.3.0
   command: [/opt/spark/bin/spark-class, org.apache.spark.deploy.master.Master, --host, master-0.master.spark.svc]
   ports: { client: 7077, web: 8080 }
   storage: { size: 1Gi }
@@ -25,7 +25,7 @@ kind: App
 metadata: { name: worker, namespace: spark }
 spec:
   members: 2
-  image: docker.io/apache/spark:4.0.1
+  image: docker.io/apache/spark:4.3.0
   command:
     - /opt/spark/bin/spark-class
     - org.apache.spark.deploy.worker.Worker

@@ -1,7 +1,7 @@
 import type { App } from '../app.ts';
 
 export const app: App = {
-  packages: { pip: ['celery[redis]==5.5.3'] },
+  packages: { pip: ['celery[redis]==5.7.0'] },
   async start(place) {
     const binding = await place.mount('celery-worker-binding');
     const variables = {

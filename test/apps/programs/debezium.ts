@@ -10,9 +10,9 @@ export const app: App = {
     maven: [
       ...tools,
       `org.apache.kafka:connect-runtime:${kafkaVersion}`,
-      'io.debezium:debezium-connector-postgres:3.5.0.Final',
+      'io.debezium:debezium-connector-postgres:3.8.0.Final',
     ],
-    pip: ['psycopg[binary]==3.2.10'],
+    pip: ['psycopg[binary]==3.3.11'],
   },
   async start(place) {
     const [shop, reader] = [await place.mount('cdc-app-binding'), await place.mount('cdc-reader-binding')];

@@ -2,7 +2,7 @@ import { freePort } from '../../../services/cli/processes/servers.ts';
 import type { App } from '../app.ts';
 
 export const app: App = {
-  packages: { pip: ['Django==5.2.7', 'psycopg[binary]==3.2.10', 'PyMySQL==1.1.2', 'gunicorn==23.0.0'] },
+  packages: { pip: ['Django==6.1.4', 'psycopg[binary]==3.3.11', 'PyMySQL==1.2.4', 'gunicorn==27.0.1'] },
   async start(place) {
     const [binding, port] = [await place.mount('web-binding'), await freePort()];
     const variables = {

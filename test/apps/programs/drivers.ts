@@ -7,7 +7,7 @@ import type { Mounted, Workplace } from '../workplace.ts';
 
 const file = (name: string): string => join(import.meta.dirname, name);
 
-const modules = 'github.com/jackc/pgx/v5@v5.7.6 github.com/go-sql-driver/mysql@v1.9.3';
+const modules = 'github.com/jackc/pgx/v5@v5.14.1 github.com/go-sql-driver/mysql@v1.11.0';
 const buildGo = `mkdir go && cd go && printf %s "$0" >main.go && go mod init drivers && go get ${modules} && CGO_ENABLED=0 go build -mod=mod`;
 
 /** drizzle-kit takes nothing but a URL. */
@@ -27,15 +27,15 @@ async function pullSchema(place: Workplace, { entry, file: path }: Mounted): Pro
 export const app: App = {
   packages: {
     npm: [
-      'knex@3.1.0',
-      'sequelize@6.37.7',
-      'pg@8.16.3',
-      'mysql2@3.15.2',
-      'drizzle-kit@0.31.5',
-      'drizzle-orm@0.44.6',
+      'knex@3.3.0',
+      'sequelize@6.37.8',
+      'pg@8.23.1',
+      'mysql2@3.27.0',
+      'drizzle-kit@0.31.11',
+      'drizzle-orm@0.45.4',
     ],
     debian: ['ruby-pg', 'php-cli', 'php-pgsql', 'php-mysql'],
-    pip: ['SQLAlchemy==2.0.44', 'psycopg2-binary==2.9.11', 'PyMySQL==1.1.2'],
+    pip: ['SQLAlchemy==2.1.11', 'psycopg2-binary==2.9.13', 'PyMySQL==1.2.4'],
     build: ['sh', '-c', buildGo, readFileSync(file('drivers.go'), 'utf8')],
   },
   async start(place) {

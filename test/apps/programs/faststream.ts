@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import type { App } from '../app.ts';
 
 export const app: App = {
-  packages: { pip: ['faststream[nats]==0.5.48'] },
+  packages: { pip: ['faststream[nats]==0.7.9'] },
   async start(place) {
     const binding = await place.mount('db-app');
     return place.converse([place.python, '-P', join(import.meta.dirname, 'faststream_orders.py')], {

@@ -9,7 +9,7 @@ const [input, output] = ['streams-plaintext-input', 'streams-wordcount-output'];
 export const app: App = {
   packages: {
     maven: [...tools, `org.apache.kafka:kafka-streams-examples:${kafkaVersion}`],
-    pip: ['confluent-kafka==2.12.2'],
+    pip: ['confluent-kafka==2.16.2'],
   },
   async start(place) {
     const binding = await place.mount('streams-app-binding');

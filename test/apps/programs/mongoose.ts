@@ -6,7 +6,7 @@ const status =
   'import os, pymongo; print(pymongo.MongoClient(os.environ["URI"], tlsCAFile=os.environ["CA"]).admin.command("serverStatus")["ok"])';
 
 export const app: App = {
-  packages: { npm: ['mongoose@8.19.1'], pip: ['pymongo[ocsp]==4.15.3'] },
+  packages: { npm: ['mongoose@9.15.0'], pip: ['pymongo[ocsp]==4.21.0'] },
   async start(place) {
     const binding = await place.mount('mongoose-api-binding');
     const [uri, authority] = [binding.entry('uri'), binding.file('ca.crt')];

@@ -6,8 +6,14 @@ const source = readFileSync(join(import.meta.dirname, 'PekkoShop.java'), 'utf8')
 
 export const app: App = {
   packages: {
-    maven: ['org.apache.pekko:pekko-cluster-typed_2.13:1.7.0'],
-    build: ['sh', '-c', 'printf %s "$0" >PekkoShop.java && javac -cp "lib/*" -d lib PekkoShop.java', source],
+    maven: ['org.apache.pekko:pekko-cluster-typed_2.13:1.7.1'],
+    // The stand-in image has Java 17.
+    build: [
+      'sh',
+      '-c',
+      'printf %s "$0" >PekkoShop.java && javac --release 17 -cp "lib/*" -d lib PekkoShop.java',
+      source,
+    ],
   },
   inImage: { '/app': 'lib' },
   async start(place) {

@@ -30,7 +30,7 @@ export function startClients(place: Workplace, host: string, password: string): 
 export const app: App = {
   packages: {
     pip: ['redis==8.2.1'],
-    maven: ['redis.clients:jedis:6.2.0', 'io.lettuce:lettuce-core:6.8.1.RELEASE'],
+    maven: ['redis.clients:jedis:8.0.2', 'io.lettuce:lettuce-core:7.9.0.RELEASE'],
   },
   losesNode: true,
   async start(place) {

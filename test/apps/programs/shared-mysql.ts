@@ -48,7 +48,7 @@ export const app: App = {
       'ruby-activerecord',
       'ruby-mysql2',
     ],
-    pip: ['mlflow==3.19.0', 'PyMySQL==1.1.2'],
+    pip: ['mlflow==3.19.0', 'PyMySQL==1.2.4'],
     build: ['sh', '-c', unpackMediaWiki],
   },
   async start(place) {

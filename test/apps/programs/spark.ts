@@ -4,7 +4,7 @@ import type { App } from '../app.ts';
 
 export const app: App = {
   packages: {
-    pip: ['pyspark==4.0.1'],
+    pip: ['pyspark==4.3.0'],
     build: ['sh', '-c', 'ln -s python/lib/*/site-packages/pyspark spark'],
   },
   inImage: { '/opt/spark': 'spark/' },

@@ -3,7 +3,7 @@ import type { App } from '../app.ts';
 
 export const app: App = {
   packages: {
-    bom: 'org.springframework.boot:spring-boot-dependencies:3.5.16',
+    bom: 'org.springframework.boot:spring-boot-dependencies:4.2.1',
     maven: ['org.springframework.boot:spring-boot-starter-data-cassandra'],
   },
   async start(place) {

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { until } from '../../support/wait.ts';
 import type { App } from '../app.ts';
 
@@ -12,7 +13,8 @@ interface Progress {
 /** A record is a point of the training. The job has it as long as it has not begun again from before that point. */
 export const app: App = {
   packages: {
-    conda: ['python=3.12', 'pip'],
+    // TensorFlow has no build for Python 3.15 yet, which is why `.python-version` names an older one.
+    conda: [`python=${readFileSync('.python-version', 'utf8').trim()}`, 'pip'],
     build: [
       'conda/bin/python',
       '-m',
@@ -20,7 +22,7 @@ export const app: App = {
       'install',
       '--no-compile',
       'tensorflow-cpu==2.22.1',
-      'numpy==2.3.5',
+      'numpy==2.6.0',
     ],
   },
   inImage: { '/usr/local': 'conda/' },
