@@ -99,7 +99,7 @@ export async function createLocalServer(now: Date): Promise<Identity & { authori
   return { authority: authority.certificate, ...issued };
 }
 
-/** Loaded on first use, to save memory. */
+/** Loaded on first use, to save memory. package.json also lists its peer dependencies, @peculiar/asn1-schema and asn1js. */
 async function openLibrary() {
   // The library needs this to be loaded before it.
   await import('reflect-metadata');

@@ -26,13 +26,11 @@ function writingsOf(secret: string): string[] {
 }
 
 function patternOf(writing: string): string {
-  const literal = literalOf(writing);
+  const literal = RegExp.escape(writing);
   if (!isFoundAnywhere(writing)) return `(?<=[='"])${literal}(?!\\w)`;
   // Do not match within a longer name, e.g. "production" in "production-db-1".
   return /^[a-z0-9.-]+$/.test(writing) ? `(?<![a-z0-9][.-])${literal}(?![.-][a-z0-9])` : literal;
 }
-
-const literalOf = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 
 /** The kubelet keeps only this many bytes from the end of a log (`FallbackToLogsOnError`). */
 const longestLog = 2048;
@@ -61,7 +59,7 @@ export function withRedactedMessages(pod: KubeObject): KubeObject {
   const kept = variables.flatMap(({ name, valueFrom }) => (valueFrom?.secretKeyRef && name ? [name] : []));
   /** For a value from a Secret, only the variable's name is known. */
   const withoutUnknown = (line: string) => {
-    const name = kept.find((each) => new RegExp(`(?<!\\w)${literalOf(each)}(?!\\w)`).test(line));
+    const name = kept.find((each) => new RegExp(`(?<!\\w)${RegExp.escape(each)}(?!\\w)`).test(line));
     return name === undefined ? line : `(a line about ${name}, which is secret)`;
   };
   const clean = (words: string) => {

@@ -40,12 +40,10 @@ export const guards: Guard[] = Object.entries(areas).flatMap(([area, ofArea]) =>
   ),
 );
 
-export const escaped = (text: string): string => text.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&');
-
 /** The file's text without the guard. Throws unless exactly one place is meant. */
 export function sourceWithout({ file, code, replacement, occurrence }: Guard): string {
   const source = read(file);
-  const pattern = [...code.replace(/\s/g, '')].map(escaped).join('\\s*');
+  const pattern = [...code.replace(/\s/g, '')].map(RegExp.escape).join('\\s*');
   const matches = [...source.matchAll(RegExp(pattern, 'g'))];
   const match = matches[(occurrence ?? 1) - 1];
   if (!match || (occurrence === undefined && matches.length > 1))

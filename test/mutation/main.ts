@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { compileCache } from '../../libs/service/cache.ts';
-import { escaped, type Guard, guards, root, sourceWithout } from './guards.ts';
+import { type Guard, guards, root, sourceWithout } from './guards.ts';
 
 /** `npm run mutate -- [WORD…]`: removes each guard in turn, and runs its test. See docs/development/mutation.md. */
 
@@ -19,7 +19,7 @@ function run(args: string[], variables: object = {}, input = ''): { status: numb
 
 function verdictOn(guard: Guard): 'killed' | 'SURVIVED' | 'ERROR' {
   const { status, output } = run(
-    [`--test-name-pattern=^${escaped(guard.title)}$`, guard.tests],
+    [`--test-name-pattern=^${RegExp.escape(guard.title)}$`, guard.tests],
     { MUTANT_URL: pathToFileURL(join(root, guard.file)).href },
     sourceWithout(guard),
   );
