@@ -24,7 +24,7 @@ const closed = {
 };
 
 async function logIn({ host }: ScriptedMember, login: ConnectionOptions): Promise<void> {
-  await (await connect({ servers: host, reconnect: false, ...login })).close();
+  await (await connect({ servers: host, reconnect: false, ignoreClusterUpdates: true, ...login })).close();
 }
 
 const routesOf = async ({ host }: ScriptedMember): Promise<number> =>

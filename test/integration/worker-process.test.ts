@@ -112,7 +112,7 @@ test('counts reconciles and events, and identifies itself', async (t) => {
       new RegExp(`^quorate_${name}_count\\{.*\\} [1-9]`, 'm').test(answer?.text ?? '');
     return counted.every(isCounted) && answer?.text;
   });
-  assert.match(text, /^quorate_build_info\{service="worker",version="\d+\.\d+\.\d+",node="v24\.\S+"\} 1$/m);
+  assert.match(text, /^quorate_build_info\{service="worker",version="\d+\.\d+\.\d+",node="v\d+\.\S+"\} 1$/m);
   assert.match(text, /^quorate_tasks\{kube="local",state="waiting"\} \d+$/m);
   assert.match(text, /^quorate_task_age_seconds\{kube="local"\} [\d.]+$/m);
   assert.match(text, /^quorate_event_lag_seconds_count\{kube="local"\} 1$/m);

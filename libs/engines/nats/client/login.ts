@@ -32,7 +32,9 @@ async function connectAs(
   { password: pass, tls }: Access,
 ): Promise<NatsConnection> {
   const trusted = tls && { tls: { ca: tls.authority, servername: tls.name } };
-  const open = (login: Login) => connect({ ...options, ...trusted, ...login, reconnect: false });
+  // After a refused login, the client would go on to the other servers that this one advertises.
+  const onlyThisServer = { reconnect: false, ignoreClusterUpdates: true };
+  const open = (login: Login) => connect({ ...options, ...trusted, ...login, ...onlyThisServer });
   if (pass === undefined) return open(otherwise);
   return open({ user, pass }).catch((error: unknown) => {
     if (error instanceof AuthorizationError) return open(otherwise);
