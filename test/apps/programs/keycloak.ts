@@ -7,7 +7,7 @@ const admin = { username: 'admin', password: 'of-the-test' };
 
 export const app: App = {
   packages: {
-    archive: 'org.keycloak:keycloak-quarkus-dist:26.8.4:tar.gz',
+    archive: 'org.keycloak:keycloak-quarkus-dist:26.7.3:tar.gz',
     build: ['bin/kc.sh', 'build', '--db=mysql'],
   },
   async start(place) {
