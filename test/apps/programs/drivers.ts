@@ -35,7 +35,7 @@ export const app: App = {
       'drizzle-orm@0.45.4',
     ],
     debian: ['ruby-pg', 'php-cli', 'php-pgsql', 'php-mysql'],
-    pip: ['SQLAlchemy==2.1.11', 'psycopg2-binary==2.9.13', 'PyMySQL==1.2.4'],
+    pip: ['SQLAlchemy==2.1.11', 'psycopg[binary]==3.3.11', 'PyMySQL==1.2.4'],
     build: ['sh', '-c', buildGo, readFileSync(file('drivers.go'), 'utf8')],
   },
   async start(place) {
