@@ -5,10 +5,10 @@ import type { App } from '../app.ts';
 
 export const app: App = {
   packages: {
-    bom: 'org.springframework.boot:spring-boot-dependencies:4.2.1',
+    // Spring Cloud Bindings 2.0.4, its latest release, does not start on Spring Boot 4.2.
+    bom: 'org.springframework.boot:spring-boot-dependencies:3.5.16',
     maven: [
       'org.springframework.boot:spring-boot-starter-jdbc',
-      'org.springframework.boot:spring-boot-starter-flyway',
       'org.springframework.cloud:spring-cloud-bindings:2.0.4',
       'org.flywaydb:flyway-database-postgresql',
       'org.postgresql:postgresql',
