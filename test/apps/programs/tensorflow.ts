@@ -22,7 +22,8 @@ export const app: App = {
       'install',
       '--no-compile',
       'tensorflow-cpu==2.22.1',
-      'numpy==2.6.0',
+      // TensorFlow 2.22 cannot be imported with NumPy 2.6.
+      'numpy==2.5.5',
     ],
   },
   inImage: { '/usr/local': 'conda/' },
