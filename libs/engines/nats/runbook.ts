@@ -1,4 +1,3 @@
-import { counted } from '../../sdk/internal/plan.ts';
 import {
   type Answer,
   bootstrapping,
@@ -127,7 +126,7 @@ const leaving: Situation = {
       pods.toSorted((a, b) => numberOf(b.name) - numberOf(a.name))[0];
     if (!last?.ip || pods.length <= template.members) return undefined;
     const { name, ip } = last;
-    const why = `${name}: ${counted(pods.length, 'member')}, ${template.members} desired`;
+    const why = `${name}: ${pods.length} members, ${template.members} desired`;
     const claim = pvcOf(world, numberOf(name));
     return {
       message: why,
