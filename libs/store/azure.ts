@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import { Agent } from 'node:https';
 import type { Readable } from 'node:stream';
 import {
   type BlobItem,
@@ -24,6 +25,17 @@ const clouds: Record<string, string> = {
   AzureUSGovernmentCloud: 'core.usgovcloudapi.net',
 };
 
+/**
+ * Node's own agent tunnels through HTTPS_PROXY. The SDK's agent hands over its socket during the TLS handshake, and
+ * Node 26 fails the request with "socket hang up" if the server's answer has already arrived.
+ */
+function tunnelOptions(url: string): { agent?: Agent } {
+  const proxy = process.env['https_proxy'] ?? process.env['HTTPS_PROXY'];
+  return proxy && url.startsWith('https:')
+    ? { agent: new Agent({ keepAlive: true, proxyEnv: process.env }) }
+    : {};
+}
+
 export function openAzure(
   { container: name, endpoint, secret }: NonNullable<StoreDestination['azure']>,
   entries: Record<string, string>,
@@ -36,11 +48,13 @@ export function openAzure(
       'without a secret, azure.endpoint must name the storage account',
     );
   const account = (): string => entryOf(entries, 'AZURE_STORAGE_ACCOUNT', 'storage-account');
+  const url =
+    endpoint ?? `https://${account()}.blob.${clouds[entries['cloud']?.trim() ?? ''] ?? 'core.windows.net'}`;
   const container = new BlobServiceClient(
-    endpoint ?? `https://${account()}.blob.${clouds[entries['cloud']?.trim() ?? ''] ?? 'core.windows.net'}`,
+    url,
     identity ??
       new StorageSharedKeyCredential(account(), entryOf(entries, 'AZURE_STORAGE_KEY', 'storage-key')),
-    { retryOptions: { maxTries: 4, retryDelayInMs: 500 } },
+    { retryOptions: { maxTries: 4, retryDelayInMs: 500 }, ...tunnelOptions(url) },
   ).getContainerClient(name);
   async function* pages(
     folder: string,
