@@ -58,7 +58,12 @@ export const dueAgainMs = 10_000;
 export function openRedis(
   access: ServerAccess,
   options: Pick<RedisOptions, 'maxRetriesPerRequest' | 'enableOfflineQueue' | 'commandTimeout'>,
-  on: { down(reason: string): void; up(): void },
+  on: {
+    down(reason: string): void;
+    up(): void;
+    /** Called before the reconnection that follows READONLY, whichever command got that error. */
+    readOnly?(reason: string): void;
+  },
 ): Redis {
   const redis = new Redis(urlOf(access), {
     ...identity(access),
@@ -67,7 +72,11 @@ export function openRedis(
     socketTimeout: 15_000,
     retryStrategy: (times: number) => backoffMs(times - 1, { baseMs: 100, capMs: 2000 }),
     // After a failover, this server may be a replica, and the address may resolve to the new primary.
-    reconnectOnError: (error: Error) => error.message.includes('READONLY'),
+    reconnectOnError(error: Error) {
+      const isReadOnly = error.message.includes('READONLY');
+      if (isReadOnly) on.readOnly?.(error.message);
+      return isReadOnly;
+    },
     ...options,
   });
   redis.on('error', (error) => on.down(messageOf(error)));

@@ -64,7 +64,11 @@ export function startWorker(options: WorkerOptions, handler: TaskHandler): Queue
   const { outage = createOutage(log, 'Redis', url) } = options;
   const ownOutage = shareOutage(outage);
   const [lost, refused] = [ownOutage(), ownOutage()];
-  const redis = openRedis(options, { maxRetriesPerRequest: null }, { down: lost.begin, up: lost.end });
+  const redis = openRedis(
+    options,
+    { maxRetriesPerRequest: null },
+    { down: lost.begin, up: lost.end, readOnly: refused.begin },
+  );
   // BullMQ waits for tasks on a copy of the connection. It cannot close one that never came up, so we do.
   const copies: Redis[] = [];
   const duplicate = redis.duplicate.bind(redis);
