@@ -26,8 +26,8 @@ const clouds: Record<string, string> = {
 };
 
 /**
- * Node's own agent tunnels through HTTPS_PROXY. The SDK's agent hands over its socket during the TLS handshake, and
- * Node 26 fails the request with "socket hang up" if the server's answer has already arrived.
+ * Uses Node's https.Agent for HTTPS_PROXY. The SDK's proxy agent returns the socket before the TLS handshake completes,
+ * and Node 26 fails the request with "socket hang up" if the server's handshake data is already waiting to be read.
  */
 function tunnelOptions(url: string): { agent?: Agent } {
   const proxy = process.env['https_proxy'] ?? process.env['HTTPS_PROXY'];

@@ -11,7 +11,7 @@ function whySilent({ name, phase, isUnready }: BackupPodFact, engine: string, is
     return `pod ${name} does not answer its readiness probe: it is starting or frozen, or its node is lost. If that lasts, the attempt is retried`;
   return (
     `pod ${name} is running, but Quorate's worker gets no answer on its port ${progressPort}, so its progress is unknown${isSnapshot ? ' and no VolumeSnapshot is cut' : ''}. ` +
-    `The pod may have just finished. If that lasts, let a NetworkPolicy admit Quorate's namespace to that port of the pods with the label ${labels.engine}=${engine}`
+    `The pod may have just finished. If the pod keeps running without an answer, let a NetworkPolicy admit Quorate's namespace to that port of the pods with the label ${labels.engine}=${engine}`
   );
 }
 
