@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import type { Agent as PlainAgent } from 'node:http';
 import { Agent } from 'node:https';
 import type { Readable } from 'node:stream';
 import {
@@ -11,6 +12,7 @@ import { QuorateError } from '../errors/catalogue.ts';
 import { workloadIdentity } from './azure-identity.ts';
 import { chunksOf } from './chunks.ts';
 import type { StoreDestination } from './destination.ts';
+import { proxyAwareAgent } from './proxy.ts';
 import type { Send } from './requests.ts';
 import { entryOf } from './secret.ts';
 import { type Backend, checkRange, prefixOf, type ScanOptions } from './store.ts';
@@ -25,14 +27,12 @@ const clouds: Record<string, string> = {
   AzureUSGovernmentCloud: 'core.usgovcloudapi.net',
 };
 
-/**
- * Uses Node's https.Agent for HTTPS_PROXY. The SDK's proxy agent returns the socket before the TLS handshake completes,
- * and Node 26 fails the request with "socket hang up" if the server's handshake data is already waiting to be read.
- */
-function tunnelOptions(url: string): { agent?: Agent } {
-  const proxy = process.env['https_proxy'] ?? process.env['HTTPS_PROXY'];
+/** Replaces the SDK's proxy agent. Like that agent, it uses HTTP_PROXY for https too if HTTPS_PROXY is not set. */
+function tunnelOptions(url: string): { agent?: PlainAgent } {
+  const { env } = process;
+  const proxy = env['HTTPS_PROXY'] || env['https_proxy'] || env['HTTP_PROXY'] || env['http_proxy'];
   return proxy && url.startsWith('https:')
-    ? { agent: new Agent({ keepAlive: true, proxyEnv: process.env }) }
+    ? { agent: proxyAwareAgent(Agent, { ...env, https_proxy: proxy }) }
     : {};
 }
 

@@ -1,6 +1,12 @@
 import { Readable } from 'node:stream';
 import { ReadableStream } from 'node:stream/web';
-import { GoogleAuth, type gaxios, type JWTInput, OAuth2Client } from 'google-auth-library';
+import {
+  GoogleAuth,
+  type GoogleAuthOptions,
+  type gaxios,
+  type JWTInput,
+  OAuth2Client,
+} from 'google-auth-library';
 import { QuorateError } from '../errors/catalogue.ts';
 import { chunksOf } from './chunks.ts';
 import type { StoreDestination } from './destination.ts';
@@ -11,6 +17,15 @@ import { type Backend, checkRange, prefixOf, rangeFrom } from './store.ts';
 /** A multiple of 256 KiB, which Google asks for. */
 const chunkBytes = 8 << 20;
 const scopes = ['https://www.googleapis.com/auth/devstorage.read_write'];
+
+/**
+ * Tokens are requested with Node's `fetch`, which follows the proxy. See `proxyAwareAgent` for the fault of the bundled agent.
+ * The library ignores this for the token exchange of an `external_account`, which it retries.
+ */
+const authOptions: GoogleAuthOptions = {
+  scopes,
+  clientOptions: { transporterOptions: { fetchImplementation: fetch } },
+};
 
 interface Bucket {
   lifecycle?: { rule?: { action?: { type: string }; condition?: { isLive?: boolean } }[] };
@@ -34,7 +49,7 @@ export function openGcs(
   entries: Record<string, string>,
   send: Send,
 ): Backend {
-  const client = secret === undefined ? new GoogleAuth({ scopes }) : clientWith(entries);
+  const client = secret === undefined ? new GoogleAuth(authOptions) : clientWith(entries);
   const objects = `/storage/v1/b/${encodeURIComponent(bucket)}/o`;
   const urlOf = (name: string) => `${endpoint}${objects}/${encodeURIComponent(name)}`;
   const request = <Answer>({ body, ...options }: Request) =>
@@ -160,7 +175,7 @@ export function openGcs(
 /** Validates first, because errors from Google's client and the JSON parser quote the credentials. */
 function clientWith(entries: Record<string, string>): GoogleAuth | OAuth2Client {
   const token = entries['access-token']?.trim();
-  if (token === undefined) return new GoogleAuth({ scopes, credentials: credentialsIn(entries) });
+  if (token === undefined) return new GoogleAuth({ ...authOptions, credentials: credentialsIn(entries) });
   if (!/^[\x21-\x7e]+$/.test(token)) throw unfit('access-token', 'one line without spaces');
   const client = new OAuth2Client();
   client.setCredentials({ access_token: token });

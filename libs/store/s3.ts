@@ -12,7 +12,7 @@ import {
 import { messageOf, QuorateError } from '../errors/catalogue.ts';
 import { chunksOf } from './chunks.ts';
 import type { StoreDestination } from './destination.ts';
-import { hasProxy } from './proxy.ts';
+import { proxyAwareAgent } from './proxy.ts';
 import type { Attempt, Send } from './requests.ts';
 import { entryOf } from './secret.ts';
 import { type Backend, checkRange, prefixOf, rangeFrom } from './store.ts';
@@ -25,10 +25,6 @@ const partBytes = (index: number): number => (index < 5000 ? 16 : 128) << 20;
 
 /** A bucket with Object Lock refuses uploads without a checksum, and every store knows this one. */
 const withMd5 = (Body: Buffer) => ({ Body, ContentMD5: createHash('md5').update(Body).digest('base64') });
-
-/** The SDK's own agents queue requests beyond 50, which would look like silence. */
-const agentOf = (Kind: typeof Agent): Agent =>
-  new Kind({ keepAlive: true, ...(hasProxy() && { proxyEnv: process.env }) });
 
 const abortTimeoutMs = 10_000;
 
@@ -58,8 +54,9 @@ export async function openS3(
     responseChecksumValidation: 'WHEN_REQUIRED',
     requestHandler: {
       connectionTimeout: 10_000,
-      httpAgent: agentOf(Agent),
-      httpsAgent: agentOf(SecureAgent),
+      // The SDK's own agents queue requests beyond 50, which would look like silence.
+      httpAgent: proxyAwareAgent(Agent),
+      httpsAgent: proxyAwareAgent(SecureAgent),
     },
     // It costs each upload a round trip.
     expectContinueHeader: false,

@@ -43,7 +43,8 @@ const port = await portOf(
   createServer({ cert: certificate, key }, async (request, reply) => {
     const { method, url = '', headers } = request;
     requests.push({ authorization: headers.authorization ?? '', body: await text(request) });
-    if (url === '/tenant/oauth2/v2.0/token') reply.end('{"access_token":"granted","expires_in":3600}');
+    if (url.endsWith('/token'))
+      reply.setHeader('content-type', 'application/json').end('{"access_token":"granted","expires_in":3600}');
     else if (method === 'POST') reply.end(sts);
     else reply.writeHead(url.startsWith('/account/') ? 202 : 204).end();
   }),
@@ -74,13 +75,13 @@ const places = {
 };
 
 /** Deletes an object from a process of its own, because Node reads some of these variables only at startup. */
-function deleteWith(env: object, to: object) {
+function deleteWith(env: object, to: object, entries: object = secret) {
   const script = `
     (await import('./libs/store/proxy.ts')).followProxy();
     const store = await (await import('./libs/store/open.ts')).openStore(...JSON.parse(process.argv[1]));
     await store.delete('object', new AbortController().signal);
     process.exit(0);`;
-  const args = ['--input-type=module', '-e', script, JSON.stringify([to, secret, ''])];
+  const args = ['--input-type=module', '-e', script, JSON.stringify([to, entries, ''])];
   return promisify(execFile)(process.execPath, args, {
     env: {
       NODE_COMPILE_CACHE: compileCache(),
@@ -101,7 +102,35 @@ for (const [kind, place] of Object.entries(places))
     assert.equal(tunnels, 1);
   });
 
+test('azure is reached through HTTP_PROXY if HTTPS_PROXY is not set', async () => {
+  tunnels = 0;
+  await deleteWith({ HTTP_PROXY: HTTPS_PROXY }, { azure: { ...places.azure, secret: 's' } });
+  assert.equal(tunnels, 1);
+});
+
 const token = fileWith('token', 'of-the-service-account');
+
+test("Google's token is requested through the proxy", async () => {
+  const credentials = JSON.stringify({
+    // Unlike a service account's key, this type can name a local server.
+    type: 'external_account_authorized_user',
+    audience: 'pool',
+    client_id: 'client',
+    client_secret: 'dummy',
+    refresh_token: 'of-the-user',
+    token_url: `${endpoint}/v1/token`,
+  });
+  tunnels = 0;
+  await deleteWith(
+    { HTTPS_PROXY },
+    { gcs: { ...places.gcs, secret: 's' } },
+    { 'credentials.json': credentials },
+  );
+  // The token and the object may share a tunnel. A third would be the retry of a dropped tunnel.
+  assert.ok(tunnels === 1 || tunnels === 2, `${tunnels} tunnels`);
+  assert.match(requests.at(-2)?.body ?? '', /refresh_token=of-the-user/);
+  assert.equal(requests.at(-1)?.authorization, 'Bearer granted');
+});
 
 test("without a Secret, S3 is reached with the role of the pod's service account", async () => {
   const env = {
