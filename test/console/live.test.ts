@@ -487,7 +487,9 @@ test('Incidents: a lost primary appears in the open list of the fleet, and a swi
   const rowIn = (list: string, text: RegExp) => part(page, list).getByRole('link', { name: text });
   await rowIn('Incidents', /orders etcd .* pod orders-2 was deleted/).waitFor();
   await rowIn('Incidents', /^Blocked .* tokens redis .* still open/).waitFor();
-  await rowIn('Planned work', /carts redis .*1 switchover/).waitFor();
+  await rowIn('Planned work', /carts redis .*1 switchover/)
+    .waitFor()
+    .catch(async () => assert.fail(await page.locator('body').innerText()));
 
   const sessions = await openCluster(t, 'sessions');
   const words = await button(sessions, /: ready, primary/)

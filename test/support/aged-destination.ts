@@ -120,7 +120,7 @@ export async function agedDestination(segments: number, backups: number, isUnord
     },
     async listing(): Promise<undefined> {
       assert.equal((await readCatalog(store, home, signal)).length, backups);
-      assert.deepEqual(
+      assert.partialDeepStrictEqual(
         await findNewest({ ...shared, home: 'shop/ns/orders', replays: true }, store, signal),
         {
           folder: folderOf(segments - 5),

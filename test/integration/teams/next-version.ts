@@ -133,7 +133,7 @@ export function nextVersion({ dir, environment, kube, quorate, decisions }: Flee
       );
       assert.match(stdout, /^\d{3,} reconciles of 3\d resources replayed: \d+ equal, \d+ different/m);
       // Each kind of difference is shown with its first reconcile.
-      const differing = [...stdout.matchAll(/(\w+) +different: recorded by app/g)].map(
+      const differing = [...stdout.matchAll(/(\w+) +different: recorded by version/g)].map(
         ([, situation]) => situation,
       );
       assert.deepEqual(new Set(differing), new Set(['Healthy']));
