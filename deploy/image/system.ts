@@ -41,11 +41,15 @@ function copy(from: string, to: string): void {
   copyFileSync(realpathSync(from), to);
 }
 
+/** The builder's ld.so.conf may prefer other copies than Debian's, such as those of a newer GCC. The image's loader would not find those. */
+export const withDebianLibraries = (): NodeJS.ProcessEnv => ({
+  ...process.env,
+  LD_LIBRARY_PATH: globSync('/lib/*-linux-gnu').join(':'),
+});
+
 /** The shared libraries of a program, as Debian ships them, and the loader itself. */
 function librariesOf(program: string): string[] {
-  // The builder's ld.so.conf may prefer other copies, such as those of a newer GCC. The image's loader would not find those.
-  const env = { ...process.env, LD_LIBRARY_PATH: globSync('/lib/*-linux-gnu').join(':') };
-  const lines = execFileSync('ldd', [program], { encoding: 'utf8', env }).split('\n');
+  const lines = execFileSync('ldd', [program], { encoding: 'utf8', env: withDebianLibraries() }).split('\n');
   return lines.flatMap((line) => /(?:^|\s)(\/\S+) \(0x/.exec(line)?.[1] ?? []).sort();
 }
 

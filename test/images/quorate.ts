@@ -1,9 +1,11 @@
 import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
+import { existsSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { configOf } from '../../deploy/image/oci.ts';
+import { withDebianLibraries } from '../../deploy/image/system.ts';
 import { version } from '../../libs/service/version.ts';
 import { checkoutOf } from '../compat/releases.ts';
 import { type Ctr, hasImage, importImage } from './import.ts';
@@ -48,7 +50,12 @@ export async function importRelease(nodes: Ctr[], root: string, commit: string):
   const reference = `docker.io/library/quorate:${commit}`;
   if (await allHave(nodes, reference, commit)) return 'cached';
   const cwd = checkoutOf(commit);
-  await run(process.execPath, ['deploy/image/rootfs.ts', root], { cwd });
+  // The image gets the Node that builds it. The first two releases bring none of their own.
+  const ownNode = join(cwd, `node_modules/node-linux-${process.arch}/bin/node`);
+  await run(existsSync(ownNode) ? ownNode : process.execPath, ['deploy/image/rootfs.ts', root], {
+    cwd,
+    env: withDebianLibraries(),
+  });
   const config = configOf(await readFile(join(cwd, 'deploy/Dockerfile'), 'utf8'));
   await importImage(nodes, { reference, root, config }, commit);
   return 'built';
