@@ -80,7 +80,7 @@ test('removing a broker waits while reassignment is paused, then completes', asy
   await until('partitions move', ({ steps }) => steps.some(({ step }) => step === 'movePartitions'));
   edit({ moveRate: '0' });
   await until('it is paused', ({ message }) =>
-    /^example-5: 4 brokers, 3 desired: reassigning \d partition replicas .* paused/.test(message),
+    /^example-5: 4 brokers, 3 wanted: reassigning \d partition replicas .* paused/.test(message),
   );
   edit({ topics: [{ name: 'new', partitions: 1 }] });
   await until('other work continues', ({ steps }) => steps.some(({ step }) => step === 'changeTopics'));

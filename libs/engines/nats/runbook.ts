@@ -126,7 +126,7 @@ const leaving: Situation = {
       pods.toSorted((a, b) => numberOf(b.name) - numberOf(a.name))[0];
     if (!last?.ip || pods.length <= template.members) return undefined;
     const { name, ip } = last;
-    const why = `${name}: ${pods.length} members, ${template.members} desired`;
+    const why = `${name}: ${pods.length} members, ${template.members} wanted`;
     const claim = pvcOf(world, numberOf(name));
     return {
       message: why,

@@ -180,7 +180,7 @@ export const dataFound: Situation = {
     const found = withRestoredUids(stateOn(cluster.name, left), left);
     const why = 'it has the data of the deleted cluster of this name';
     return {
-      message: `${why}: ${names}`,
+      message: `reusing the PVCs of a deleted cluster of the same name: ${names}`,
       steps: [
         ...(found && !isDeepStrictEqual(found, notes) ? [recordState(world, found, why)] : []),
         ...left.map((claim) => takePvc(world, claim, found, why, new Date(nowMs).toISOString())),

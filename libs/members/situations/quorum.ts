@@ -68,7 +68,7 @@ export const returningWith = <Where extends World>(
     if (missing.length === 0) return undefined;
     const why = 'recreated with the data on its PVC';
     return {
-      message: `${counted(missing.length, 'member has', 'members have')} no pod: ${why}`,
+      message: `${counted(missing.length, 'member has', 'members have')} no pod: ${missing.length === 1 ? why : 'recreated with the data on their PVCs'}`,
       steps: missing.flatMap((number) =>
         createMember(
           world,

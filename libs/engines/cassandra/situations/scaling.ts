@@ -84,7 +84,7 @@ export const scalingOut: Situation<World> = {
     const { lacking } = balanceOf(world);
     if (lacking.length === 0 || pods.some(({ version }) => version !== dueVersion(world))) return undefined;
     const [rack] = lacking;
-    const why = `${counted(numbers.length, 'member')}, ${template.members} desired${rack ? `; rack ${rack} needs one more` : ''}`;
+    const why = `${counted(numbers.length, 'member')}, ${template.members} wanted${rack ? `; rack ${rack} needs one more` : ''}`;
     return addingMembers(world, 1, { peers: numbers, replaces: '' } satisfies Start, why);
   },
 };
@@ -120,7 +120,7 @@ export const leaving: Situation<World> = {
     const last = ring.members.find(({ name }) => numberIn(world, name) === surplus.at(-1));
     const remaining = ring.members.length - 1;
     if (!notes || !last || remaining < template.members) return undefined;
-    const why = `${last.name}: ${remaining + 1} members, ${template.members} desired; decommissioning it`;
+    const why = `${last.name}: ${remaining + 1} members, ${template.members} wanted; decommissioning it`;
     // The user keyspace with the highest replication factor.
     const [most] = ring.members
       .flatMap(({ report }) => report.mostCopied ?? [])

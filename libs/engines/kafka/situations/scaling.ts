@@ -104,12 +104,12 @@ export const voterGone: Situation<World> = {
   },
 };
 
-/** For messages, e.g. "2 brokers, 3 desired". */
+/** For messages, e.g. "2 brokers, 3 wanted". */
 function countOf(world: World, group: string | undefined): string {
   const isOfControllers = group === groups.controller;
   const count = (isOfControllers ? controllersIn(world) : brokersIn(world)).length;
   const wanted = isOfControllers ? controllersWanted(world) : world.spec.members;
-  return `${count} ${group ?? 'member'}s, ${wanted} desired${world.surgeFor ? `, and one in place of ${world.surgeFor}` : ''}`;
+  return `${count} ${group ?? 'member'}s, ${wanted} wanted${world.surgeFor ? `, and one in place of ${world.surgeFor}` : ''}`;
 }
 
 export const scalingOut: Situation<World> = {

@@ -246,7 +246,7 @@ export const scalingOut: Situation<World> = {
       members.filter(({ report }) => report?.isCurrent).length < 2;
     const missing = template.members + (needsExtra ? 1 : 0) - members.length;
     if (missing <= 0) return undefined;
-    const why = `${counted(members.length, 'member')}, ${template.members} desired`;
+    const why = `${counted(members.length, 'member')}, ${template.members} wanted`;
     return addingMembers(world, missing, undefined, why);
   },
 };

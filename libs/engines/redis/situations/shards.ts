@@ -179,7 +179,7 @@ export const moving: RedisSituation = {
       const message = `waiting for a replica of ${to.name} to connect before migrating slots to it`;
       return { message, about: replicas.map(({ name }) => name), requeueAfterMs: 1000 };
     }
-    const why = `migrating ${countOf(slots)} slots from ${from.name} to ${to.name}: ${ring.shards.length} shards, ${spec.shards} desired`;
+    const why = `migrating ${countOf(slots)} slots from ${from.name} to ${to.name}: ${ring.shards.length} shards, ${spec.shards} wanted`;
     return {
       message: why,
       about: [from.name],
@@ -281,7 +281,7 @@ export const scalingOut: RedisSituation = {
     const there = Math.max(pods.length, ring.nodes.length);
     const missing = world.template.members - there;
     if (missing <= 0) return undefined;
-    const why = `${there} nodes, ${world.template.members} desired`;
+    const why = `${there} nodes, ${world.template.members} wanted`;
     return addingMembers(world, 1, undefined, why);
   },
 };

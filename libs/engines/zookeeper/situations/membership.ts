@@ -78,7 +78,7 @@ export const dismissing: Situation<World> = {
         about: [pod.name, ending.name],
         requeueAfterMs: 500,
       };
-    const why = `${pod.name}: ${staying.length} members, ${template.members} desired; deleting this non-voter`;
+    const why = `${pod.name}: ${staying.length} members, ${template.members} wanted; deleting this non-voter`;
     return { message: why, steps: dismiss(world, pod, voting, why), requeueAfterMs: 500 };
   },
 };
@@ -120,7 +120,7 @@ export const scalingOut: Situation<World> = {
     // Server IDs wrap around (../ids.ts), so the new member must not get the ID of a present member or of a lost voter.
     const taken = [...present, ...voting.voters.map((name) => numberIn(world, name))];
     const next = nextNumber(highestNumber(world), taken);
-    const why = `${pods.length} members, ${template.members} desired`;
+    const why = `${pods.length} members, ${template.members} wanted`;
     return {
       message: why,
       steps: [...recordNumber(world, next), ...createMember(world, next, present, why)],
