@@ -32,7 +32,7 @@ export interface Seen {
       afterKubernetesLoss?: { backup: string; writesUntil?: string; maxLossSeconds?: number };
     };
     placement?: { nodes: { name: string; loss: string }[] };
-    containerStatuses?: { name: string; containerID?: string; resources?: Fields }[];
+    containerStatuses?: { name: string; containerID?: string; image?: string; resources?: Fields }[];
   };
 }
 
@@ -51,7 +51,9 @@ export const isPrimary = ({ metadata }: Seen): boolean => metadata.labels?.['quo
 export const nodeOf = ({ spec }: Seen): string => String(spec?.['nodeName'] ?? '');
 
 /** The status of the database's container. The kubelet sorts the statuses by name, and a mesh puts its sidecar first. */
-export function serverOf(pod: Seen): { containerID?: string; resources?: Fields } | undefined {
+export function serverOf(
+  pod: Seen,
+): { containerID?: string; image?: string; resources?: Fields } | undefined {
   const first = ((pod.spec?.['containers'] ?? []) as { name: string }[]).find(({ name }) => name !== 'mesh');
   return pod.status?.containerStatuses?.find(({ name }) => name === first?.name);
 }

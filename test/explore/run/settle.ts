@@ -1,7 +1,7 @@
 import { messageOf } from '../../../libs/errors/catalogue.ts';
 import { commandsIn, sizeEditsIn } from '../checks/advice.ts';
 import { rulesInForce } from '../checks/moments.ts';
-import { conditionOf, isCurrent, isTrue } from '../checks/objects.ts';
+import { conditionOf, isCurrent, isTrue, serverOf } from '../checks/objects.ts';
 import { hasFailed, judgeRequests, judgeRetries } from '../checks/operations.ts';
 import { isKept, judgeWrites } from '../checks/writes.ts';
 import { reachingCanaries } from '../workloads/canaries.ts';
@@ -91,7 +91,10 @@ export async function becomesReady(run: Run): Promise<boolean> {
     }
     pendingMs = nowMs;
     if (run.round.isCalm) run.report(judgeRetries(pending));
-    const pods = cluster.members.map((pod) => `${pod.metadata.uid} ${isTrue(pod, 'Ready')}`);
+    // A pod keeps its uid when its image is changed in place.
+    const pods = cluster.members.map(
+      (pod) => `${pod.metadata.uid} ${serverOf(pod)?.image} ${isTrue(pod, 'Ready')}`,
+    );
     const state = `${pending.split(':')[0]} ${pods}`;
     if (!states.has(state)) progressMs = nowMs;
     states.add(state);
