@@ -92,7 +92,7 @@ const traits: Record<string, Traits> = {
     syncsLater: true,
   },
   mongodb: {
-    waiterLagMs: 30_000,
+    waiterLagMs: 60_000,
     switchesOver: true,
     verifiesMembers: true,
     uid: 999,

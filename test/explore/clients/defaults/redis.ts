@@ -16,8 +16,8 @@ export const start: StartClient = (binding, options, hasWorkarounds) => {
   if (hasWorkarounds && subscriber instanceof Cluster) {
     // Only a command makes it read the slots again, which have pod IPs, or with TLS the members' names.
     setInterval(() => subscriber.ping().catch(ignore), 1000);
-    // It forgets its channels once it has lost all nodes.
-    subscriber.on('ready', () => subscriber.subscribe('explore').catch(ignore));
+    // It forgets its channels once it has lost all nodes, and does not repeat a SUBSCRIBE that has failed.
+    setInterval(() => subscriber.subscribe('explore').catch(ignore), 1000);
   }
   const script = "redis.call('SET', KEYS[1], 'x') redis.call('PUBLISH', 'explore', '')";
   return {
