@@ -17,7 +17,8 @@ after(() => rmSync(dir, { recursive: true, force: true }));
 const run = async (cwd: string, env: NodeJS.ProcessEnv, ...[program = '', ...args]: string[]) =>
   (await promisify(execFile)(program, args, { cwd, env, maxBuffer: 2 ** 26 })).stdout;
 
-const install = ['npm', 'install', '--prefer-offline', '--no-audit', '--no-fund', '--loglevel=error'];
+/** Not `--prefer-offline`: without a lock file, a new package may need a version that npm's cached lists lack. */
+const install = ['npm', 'install', '--no-audit', '--no-fund', '--loglevel=error'];
 
 /** Without the checkout's programs and npm's script variables. */
 const plain = Object.fromEntries(
