@@ -33,11 +33,13 @@ export function incidentsOf(cluster: string, records: readonly RecordingEntry[])
   const decisions = ordered.flatMap((entry) => ('decision' in entry ? [entry.decision] : []));
   const sightings = sightingsOf(decisions);
   const signs = withoutOwnWork(signsOf(cluster.split('/')[0] ?? '', eventsIn(ordered)), sightings);
-  const past: Past = { sightings, signs, successions: successionsIn(sightings) };
+  const episodes = episodesOf(sightings);
+  const successions = Map.groupBy(successionsIn(sightings), (each) => episodeOf(each, episodes));
+  const past: Past = { sightings, signs, successions };
 
   const outages: Omit<Incident, 'id'>[] = [];
   const planned: PlannedEpisode[] = [];
-  for (const episode of episodesOf(sightings)) {
+  for (const episode of episodes) {
     const explained = explain(episode, past);
     if (explained && 'episode' in explained) planned.push(explained);
     else if (explained) outages.push(explained);
@@ -63,8 +65,18 @@ export function incidentsOf(cluster: string, records: readonly RecordingEntry[])
 interface Past {
   sightings: readonly Sighting[];
   signs: readonly Sign[];
-  successions: readonly Succession[];
+  successions: ReadonlyMap<Episode | undefined, Succession[]>;
 }
+
+/** After a quick switchover, all members may be well before the successor shows as the leader. The episode has then ended. */
+const episodeOf = (
+  { found, lastLed, change }: Succession,
+  episodes: readonly Episode[],
+): Episode | undefined =>
+  episodes.find(({ sightings }) => sightings.includes(found)) ??
+  episodes.find(({ hits }) =>
+    hits.some(({ member, before }) => member === change.from && before === lastLed),
+  );
 
 /** A redelivered event is no new change. The bus dead-letters one without an object. */
 const eventsIn = (ordered: readonly RecordingEntry[]): EventEnvelope[] =>
@@ -116,8 +128,7 @@ function signsAround({ sightings: [first], end, hits }: Episode, signs: readonly
 function explain(episode: Episode, past: Past): Omit<Incident, 'id'> | PlannedEpisode | undefined {
   const { before, sightings, end, intent } = episode;
   const [first] = sightings;
-  const within = new Set(sightings);
-  const successions = past.successions.filter(({ found }) => within.has(found));
+  const successions = past.successions.get(episode) ?? [];
   const endIndex = end ? past.sightings.indexOf(end) : past.sightings.length - 1;
   const signs = signsAround(episode, past.signs);
   const found = causeOf(episode, signs, past.sightings.slice(past.sightings.indexOf(first), endIndex + 1));

@@ -46,6 +46,8 @@ export function successionsIn(sightings: readonly Sighting[]): Succession[] {
       const choice = choiceOf(to, role, sightings.slice(lastLedAt, index), found);
       successions.push({ change: { at: iso(found.toMs), from, to, ...choice }, lastLed, found, role });
     }
+    // A healthy cluster lacks no leader. Those that are left have none to follow them, such as the primary of a removed shard.
+    if (found.decision.plan?.reason === 'Healthy' && leaders.length > 0) ledAt.clear();
     for (const name of leaders) ledAt.set(name, index);
   }
   return successions;

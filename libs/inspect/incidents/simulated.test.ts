@@ -1,6 +1,13 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { hideThenLosePrimary, leaderOf, loseLeader, recorded } from '../debugger/testing/incidents.ts';
+import { isLeadingRole, rolesIn } from '../debugger/state.ts';
+import {
+  type Cluster,
+  hideThenLosePrimary,
+  leaderOf,
+  loseLeader,
+  recorded,
+} from '../debugger/testing/incidents.ts';
 import { incidentsOf } from './derive.ts';
 
 /** The simulators write no events, so these show what follows from the reconciles alone. test/explore/recorded-incidents.test.ts has real faults. */
@@ -59,6 +66,34 @@ for (const engine of [
     assert.deepEqual(incidents, []);
     assert.equal(planned.length, 1);
     assert.match(planned[0]?.summary ?? '', RegExp(`^${size} restarts`));
+  });
+}
+
+for (const [engine, spec, summary] of [
+  ['postgres', {}, '1 switchover'],
+  ['mysql', {}, '1 switchover'],
+  ['mongodb', {}, '1 switchover'],
+  ['etcd', {}, '1 switchover'],
+  // Both members are well again before the new primary is stored.
+  ['redis with one shard', { replicas: 1 }, '1 switchover'],
+  // Its replicas began as empty primaries. Quorate switches back, to spread the primaries.
+  ['redis', {}, '2 switchovers'],
+] as const) {
+  test(`${engine}: a switchover on request is planned work, and no incident`, async () => {
+    const switchOver = async (cluster: Cluster) => {
+      const rolesNow = () => rolesIn(undefined, cluster.decisions.at(-1) ?? assert.fail());
+      const target =
+        Object.entries(rolesNow()).find(([, role]) => !isLeadingRole(role))?.[0] ?? assert.fail();
+      await cluster.annotate('switchover-to', target);
+      await cluster.until(() => isLeadingRole(rolesNow()[target]));
+      await cluster.rest();
+    };
+    const { incidents, planned } = await incidentsAfter(engine, switchOver, spec);
+    assert.deepEqual(incidents, []);
+    assert.deepEqual(
+      planned.map((work) => work.summary),
+      [summary],
+    );
   });
 }
 
