@@ -4,7 +4,7 @@ import { allSimulated, type Simulated, simulated } from '../../engines/testing/s
 import { resourceTypeOf } from '../../kube/definition.ts';
 import { createMemoryKube } from '../../kube/memory-kube.ts';
 import { mergePatch } from '../../kube/merge-patch.ts';
-import { forecastEdit } from './forecast.ts';
+import { forecastDeletion, forecastEdit } from './forecast.ts';
 import { summaryOf } from './summary.ts';
 
 /** The summary of an edit of a healthy simulated cluster, by label. */
@@ -120,3 +120,25 @@ for (const name of ['postgres', 'mongodb', 'redis with one shard', 'kafka'] as c
         `${end}: ${applied?.message}`,
       );
     });
+
+for (const [name, spec, data, isFinal] of [
+  ['postgres', {}, /^stays on the retained PVCs example-1, example-2, example-3;/, false],
+  ['postgres', { storage: { keepAfterDelete: '0' } }, /^is deleted with the PVCs example-1, /, true],
+  ['etcd', { pod: {} }, /^is lost, because the members have no PVCs$/, true],
+] as const)
+  test(`the deletion of ${name} with ${JSON.stringify(spec)} says what becomes of its data`, async () => {
+    const { engine, node, nowMs, settle } = simulated(name, spec);
+    await settle();
+    const looking = {
+      kube: node.kube,
+      dryKube: createMemoryKube(),
+      now: nowMs,
+      signal: new AbortController().signal,
+    };
+    const key = { engine: engine.name, namespace: 'default', name: 'example' };
+    const summary = new Map(
+      summaryOf(await forecastDeletion(looking, engine, key)).map(({ label, text }) => [label, text]),
+    );
+    assert.match(summary.get('Data') ?? '', data);
+    assert.deepEqual([summary.get('Writes'), summary.has('Cannot be undone')], ['stop', isFinal]);
+  });

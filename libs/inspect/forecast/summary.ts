@@ -22,9 +22,10 @@ const subjectsOf = (steps: ForecastStep[]): string[] => [
 ];
 
 /** Empty if nothing was simulated. */
-export function summaryOf({ edit, changes, forecast }: EditForecast): SummaryLine[] {
+export function summaryOf({ edit, changes, forecast, pvcs }: EditForecast): SummaryLine[] {
   const { course, steps, refusedRevert } = forecast;
   if (!course) return [];
+  if (edit === 'delete') return pvcs ? deletionLines(steps, pvcs) : [];
   // An engine that stores no state does not report its start as one.
   const isStart = changes.some(({ field, before }) => field === 'spec.stopped' && before === true);
   const phase = isStart && forecast.end === 'rests' ? 'Starting' : forecast.status?.['phase'];
@@ -35,15 +36,36 @@ export function summaryOf({ edit, changes, forecast }: EditForecast): SummaryLin
     ...withConsequence('isFinal').map(({ why }) => why),
     ...(refusedRevert ? [refusedRevert] : []),
   ];
-  const serves = edit !== 'create' && edit !== 'delete';
+  const serves = edit !== 'create';
   return [
     ...(serves ? [restartLine(course), switchoverLine(course)] : []),
     ...memberLines(course),
     ...(serves ? [writesLine(course), ...clientLines(withConsequence('interruptsClients'))] : []),
-    ...(edit === 'create'
-      ? []
-      : [dataLine(course, withConsequence('movesData'), withConsequence('deletesData'))]),
+    ...(serves ? [dataLine(course, withConsequence('movesData'), withConsequence('deletesData'))] : []),
     ...final.map((text): SummaryLine => ({ label: 'Cannot be undone', text, tone: 'bad' })),
+  ];
+}
+
+/** The simulation ends long before retained PVCs expire. Its last message says when they do. */
+function deletionLines(steps: ForecastStep[], pvcs: string[]): SummaryLine[] {
+  const stop: SummaryLine[] = [
+    { label: 'Members', text: 'all are deleted', tone: 'bad' },
+    { label: 'Writes', text: 'stop', tone: 'bad' },
+  ];
+  const deleted = subjectsOf(steps.filter(({ consequence }) => consequence === 'deletesData'));
+  const retained = pvcs.filter((name) => !deleted.includes(name));
+  if (retained.length > 0) {
+    const text = `stays on the retained PVCs ${namesText(retained)}; apply the cluster again to get it back`;
+    return [...stop, { label: 'Data', text, tone: 'warning' }];
+  }
+  const text =
+    pvcs.length === 0
+      ? 'is lost, because the members have no PVCs'
+      : `is deleted with the PVCs ${namesText(pvcs)}`;
+  return [
+    ...stop,
+    { label: 'Data', text, tone: 'bad' },
+    { label: 'Cannot be undone', text: 'only a backup can bring the data back', tone: 'bad' },
   ];
 }
 

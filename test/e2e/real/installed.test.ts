@@ -27,7 +27,7 @@ describe('Quorate as the chart installs it', () => {
     assert.match(await quorate('events', key), /✔ creates pod/);
     assert.match(await whyItIsThere(), /creates pod/);
     assert.match(await quorate('replay', key), /equal/);
-    assert.match(await quorate('plan', '--delete', key), /deletePod/);
+    assert.match(await quorate('plan', '--delete', key), /Data: +is lost, because the members have no PVCs/);
   });
 
   test('keeps the history when the NATS pod is lost', async () => {
