@@ -33,6 +33,10 @@ export async function runService<Schema extends z.ZodType<Settings>>(
   await runProcess(name, async ({ log, signal }) => {
     // Database drivers warn there. Every line of the log is JSON.
     console.warn = (...parts: unknown[]) => log.warn({}, format(...parts));
+    // So do they through process.emitWarning, which Node's own listener prints as text.
+    process
+      .removeAllListeners('warning')
+      .on('warning', ({ name, message }) => log.warn({ warning: name }, message));
     const config = readConfig(schema);
     const metrics = createMetrics(name);
     const health = createHealth();
