@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { describe } from 'node:test';
 import * as kafka from '@platformatic/kafka';
+import * as apis from '@platformatic/kafka/apis';
 import { isRefusal } from '../../libs/engines/kafka/client/refusals.ts';
 import { servers } from '../../libs/engines/kafka/local-programs.ts';
 import { tlsPorts } from '../../libs/engines/kafka/pod/start.ts';
@@ -85,9 +86,9 @@ describe('listeners', () => {
   const write =
     (topic: string, partition = 0): Use<unknown> =>
     (connection) =>
-      kafka.produceV9.api.async(connection, -1, 5000, [{ topic, partition, value: Buffer.from('x') }]);
-  const metadata: Use<kafka.metadataV12.MetadataResponse> = (connection) =>
-    kafka.metadataV12.api.async(connection, [], false, false);
+      apis.produceV9.api.async(connection, -1, 5000, [{ topic, partition, value: Buffer.from('x') }]);
+  const metadata: Use<apis.metadataV12.MetadataResponse> = (connection) =>
+    apis.metadataV12.api.async(connection, [], false, false);
 
   tell('are added to a running cluster, and each serves its clients', async () => {
     const secret = { apiVersion: 'v1', kind: 'Secret', metadata: { name: 'shop' } };
@@ -120,13 +121,13 @@ describe('listeners', () => {
     const setting = { name: 'log.retention.ms', configOperation: 0, value: '1' } as const;
     const change = { resourceType: kafka.ConfigResourceTypes.BROKER, resourceName: '', configs: [setting] };
     await assert.rejects(
-      on('plain', (connection) => kafka.incrementalAlterConfigsV1.api.async(connection, [change], true)),
+      on('plain', (connection) => apis.incrementalAlterConfigsV1.api.async(connection, [change], true)),
       (error) => isRefusal(error, 'CLUSTER_AUTHORIZATION_FAILED'),
     );
     const { 'ca.crt': ca, 'tls.crt': cert, 'tls.key': key } = await bindingOf('shop-binding');
     const tls = { ca, servername: `${name}-client.${stage.namespace}.svc` };
     const broker = membersOf(cluster.pods()).get(1) ?? assert.fail();
-    const greet: Use<unknown> = (connection) => kafka.apiVersionsV3.api.async(connection, 'test', '1');
+    const greet: Use<unknown> = (connection) => apis.apiVersionsV3.api.async(connection, 'test', '1');
     for (const port of Object.values(tlsPorts)) {
       await at(broker, port, { tls: { ...tls, cert, key } }, greet);
       await assert.rejects(at(broker, port, { tls }, greet), `port ${port}`);
@@ -142,8 +143,8 @@ describe('listeners', () => {
     }));
     await eventually('the group commits', () =>
       on('plain', async (connection) => {
-        await kafka.findCoordinatorV4.api.async(connection, 0, ['readers']);
-        await kafka.offsetCommitV8.api.async(connection, 'readers', -1, '', null, [
+        await apis.findCoordinatorV4.api.async(connection, 0, ['readers']);
+        await apis.offsetCommitV8.api.async(connection, 'readers', -1, '', null, [
           { name: 'news', partitions },
         ]);
       }),
@@ -172,7 +173,7 @@ describe('listeners', () => {
         membersOf(cluster.pods()).get(1) ?? assert.fail(),
         Number(port),
         options,
-        async (connection) => (await kafka.describeAclsV3.api.async(connection, filter)).resources.length,
+        async (connection) => (await apis.describeAclsV3.api.async(connection, filter)).resources.length,
       );
     assert.notEqual(await countAcls(), 0);
     await cluster.patch({ listeners: null, anonymous: null });

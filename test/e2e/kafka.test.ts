@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { after, describe, type TestContext } from 'node:test';
-import * as kafka from '@platformatic/kafka';
+import type * as kafka from '@platformatic/kafka';
+import * as apis from '@platformatic/kafka/apis';
 import { generateX25519Identity } from 'age-encryption';
 import { tlsOptions } from '../../libs/engines/kafka/client/connection.ts';
 import { isRefusal } from '../../libs/engines/kafka/client/refusals.ts';
@@ -94,7 +95,7 @@ describe('dedicated controllers and partition reassignment', () => {
       for (let sent = 0; sent < count; sent++)
         await once('it is sent', () =>
           leader.ask((connection) =>
-            kafka.produceV9.api.async(connection, -1, 5000, [{ topic, partition, value }]),
+            apis.produceV9.api.async(connection, -1, 5000, [{ topic, partition, value }]),
           ),
         );
     });
@@ -226,11 +227,11 @@ describe('a backup of a cluster with TLS and users', () => {
     await cluster.settles(2);
     const configs = [{ name: 'retention.ms', value: '-1' }];
     const made = { name: topic, numPartitions: 2, replicationFactor: 1, assignments: [], configs };
-    await ask((connection) => kafka.createTopicsV7.api.async(connection, [made], 5000, false));
+    await ask((connection) => apis.createTopicsV7.api.async(connection, [made], 5000, false));
     await once('shop reads', () => at(cluster, (connection) => fetchFrom(connection, topic, 0, 0n), shop));
     const writing = at(
       cluster,
-      (connection) => kafka.produceV9.api.async(connection, -1, 5000, [record('no')]),
+      (connection) => apis.produceV9.api.async(connection, -1, 5000, [record('no')]),
       shop,
     );
     await assert.rejects(writing, (error) => isRefusal(error, 'TOPIC_AUTHORIZATION_FAILED'));
@@ -247,31 +248,31 @@ describe('a backup of a cluster with TLS and users', () => {
       record('a', { headers, timestamp: 1_000_000n }),
       record('b', { value: null, timestamp: 1_000_001n }),
     ];
-    await ask((connection) => kafka.produceV9.api.async(connection, -1, 5000, first, { compression: 'lz4' }));
+    await ask((connection) => apis.produceV9.api.async(connection, -1, 5000, first, { compression: 'lz4' }));
     for (const [transactionalId, isCommitted] of [
       ['aborted', false],
       ['committed', true],
     ] as const) {
-      await ask((connection) => kafka.findCoordinatorV4.api.async(connection, 1, [transactionalId]));
+      await ask((connection) => apis.findCoordinatorV4.api.async(connection, 1, [transactionalId]));
       const { producerId, producerEpoch } = await ask((connection) =>
-        kafka.initProducerIdV4.api.async(connection, transactionalId, 120_000, -1n, -1),
+        apis.initProducerIdV4.api.async(connection, transactionalId, 120_000, -1n, -1),
       );
       const producer = { transactionalId, producerId, producerEpoch };
       const added = [{ ...producer, verifyOnly: false, topics: [{ name: topic, partitions: [0] }] }];
-      await ask((connection) => kafka.addPartitionsToTxnV3.api.async(connection, added));
+      await ask((connection) => apis.addPartitionsToTxnV3.api.async(connection, added));
       await ask((connection) =>
-        kafka.produceV9.api.async(connection, -1, 5000, [record(transactionalId)], producer),
+        apis.produceV9.api.async(connection, -1, 5000, [record(transactionalId)], producer),
       );
       await ask((connection) =>
-        kafka.endTxnV3.api.async(connection, transactionalId, producerId, producerEpoch, isCommitted),
+        apis.endTxnV3.api.async(connection, transactionalId, producerId, producerEpoch, isCommitted),
       );
     }
     const ofFirst = <Rest>(rest: Rest) => [{ name: topic, partitions: [{ partitionIndex: 0, ...rest }] }];
-    await ask((connection) => kafka.deleteRecordsV2.api.async(connection, ofFirst({ offset: 1n }), 5000));
-    await ask((connection) => kafka.findCoordinatorV4.api.async(connection, 0, ['mail']));
+    await ask((connection) => apis.deleteRecordsV2.api.async(connection, ofFirst({ offset: 1n }), 5000));
+    await ask((connection) => apis.findCoordinatorV4.api.async(connection, 0, ['mail']));
     // The group has read "old", "a" and "b", and skipped the aborted records.
     const position = ofFirst({ committedOffset: 4n, committedLeaderEpoch: -1 });
-    await ask((connection) => kafka.offsetCommitV8.api.async(connection, 'mail', -1, '', null, position));
+    await ask((connection) => apis.offsetCommitV8.api.async(connection, 'mail', -1, '', null, position));
 
     await createSharedPvc(stage, 'backups');
     const key = {
@@ -310,8 +311,8 @@ describe('a backup of a cluster with TLS and users', () => {
       asMember,
     );
     const left = { name: topic, numPartitions: 2, replicationFactor: 1, assignments: [], configs: [] };
-    await kafka.createTopicsV7.api.async(direct, [left], 5000, false);
-    await once('it is left', () => kafka.produceV9.api.async(direct, -1, 5000, [record('left')]));
+    await apis.createTopicsV7.api.async(direct, [left], 5000, false);
+    await once('it is left', () => apis.produceV9.api.async(direct, -1, 5000, [record('left')]));
     direct.socket?.destroy();
     await stage.apply(key);
     await again.settles(2);
@@ -328,17 +329,13 @@ describe('a backup of a cluster with TLS and users', () => {
     assert.deepEqual([messages[0]?.timestamp, messages[0]?.headers.join()], [1_000_000n, 'trace,7']);
     const { groups } = await ask(
       (connection) =>
-        kafka.offsetFetchV8.api.async(
-          connection,
-          [{ groupId: 'mail', memberEpoch: -1, topics: null }],
-          false,
-        ),
+        apis.offsetFetchV8.api.async(connection, [{ groupId: 'mail', memberEpoch: -1, topics: null }], false),
       again,
     );
     assert.partialDeepStrictEqual(groups[0]?.topics, ofFirst({ committedOffset: 3n }));
     const { results } = await ask(
       (connection) =>
-        kafka.describeConfigsV4.api.async(connection, [{ resourceType: 2, resourceName: topic }]),
+        apis.describeConfigsV4.api.async(connection, [{ resourceType: 2, resourceName: topic }]),
       again,
     );
     const set = results[0]?.configs.filter(({ configSource }) => configSource === 1);
@@ -385,7 +382,7 @@ describe('internal topics', () => {
     const connection = await openConnection(membersOf(cluster.pods()).get(1) ?? '', ports.client);
     // Kafka creates each when its coordinator is first asked for.
     for (const [type, key] of ['group', 'transaction', `share:${'B'.repeat(21)}A:0`].entries())
-      await once('it has a coordinator', () => kafka.findCoordinatorV6.api.async(connection, type, [key]));
+      await once('it has a coordinator', () => apis.findCoordinatorV6.api.async(connection, type, [key]));
     await connection.close();
     await have(1, 1);
     await cluster.patch({ members: 3 });

@@ -1,13 +1,7 @@
 import assert from 'node:assert/strict';
 import { setTimeout as pause } from 'node:timers/promises';
-import {
-  Connection,
-  fetchV12,
-  initProducerIdV4,
-  metadataV12,
-  NumericMap,
-  produceV9,
-} from '@platformatic/kafka';
+import { Connection, NumericMap } from '@platformatic/kafka';
+import { fetchV12, initProducerIdV4, metadataV12, produceV9 } from '@platformatic/kafka/apis';
 import { messagesIn } from '../../../libs/engines/kafka/backup/messages.ts';
 import { isRefusal, refusalsIn } from '../../../libs/engines/kafka/client/refusals.ts';
 import { messageOf } from '../../../libs/errors/catalogue.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
-import { produceV9 } from '@platformatic/kafka';
+import { produceV9 } from '@platformatic/kafka/apis';
 import { connectorFor } from '../../../libs/engines/kafka/client/connection.ts';
 import { settingsOf, topicResource } from '../../../libs/engines/kafka/client/topics.ts';
 import type { KubeObject } from '../../../libs/kube/object.ts';

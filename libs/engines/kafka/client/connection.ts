@@ -9,8 +9,11 @@ export type Use<Value> = (connection: Kafka.Connection, kafka: typeof Kafka) => 
 export const tlsOptions = (tls: TrustedName | undefined) =>
   tls ? { tls: { ca: tls.authority, servername: tls.name, ...tls.pair } } : {};
 
-/** Loaded lazily, because the import takes a second. */
-export const loadKafka = () => import('@platformatic/kafka');
+/** Loaded lazily, because the import takes a second. The main module's copies of the API codecs are deprecated. */
+export const loadKafka = async (): Promise<typeof Kafka> => ({
+  ...(await import('@platformatic/kafka')),
+  ...(await import('@platformatic/kafka/apis')),
+});
 
 interface Login {
   username: string;

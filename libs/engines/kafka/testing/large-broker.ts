@@ -1,12 +1,12 @@
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
+import { Writer } from '@platformatic/kafka';
 import {
   apiVersionsV3,
   describeConfigsV4,
   listPartitionReassignmentsV0,
   metadataV12,
-  Writer,
-} from '@platformatic/kafka';
+} from '@platformatic/kafka/apis';
 import { framesOf } from '../../../sdk/engine.ts';
 import type { Partition, Zones } from '../facts.ts';
 

@@ -2,7 +2,6 @@ import { pbkdf2Sync, randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import {
   Admin,
-  alterUserScramCredentialsV0,
   type BaseOptions,
   ConfigResourceTypes,
   Connection,
@@ -13,6 +12,7 @@ import {
   Producer,
   ScramMechanisms,
 } from '@platformatic/kafka';
+import { alterUserScramCredentialsV0 } from '@platformatic/kafka/apis';
 import type { Access, Binding, Driver } from '../driver.ts';
 import { loginOf, passwordByHand } from './support/login.ts';
 import { briefly, connector, ignore, onClose, timeoutMs } from './support/scope.ts';
