@@ -156,7 +156,7 @@ describe('an etcd cluster', { concurrency: 4 }, () => {
       const newest = cluster.pods().at(-1)?.metadata.name;
       assert.match(
         await quorate(stage, 'why', '-v', `pod/${newest}`, '-n', stage.namespace),
-        RegExp(`did createPod: [^]*did removeMember: member ${leader}: its pod is gone`),
+        RegExp(`did createPod: [^]*did removeMember: ${leader}: removing it, because its pod is gone`),
       );
     });
 

@@ -122,14 +122,14 @@ test('kubectl describe shows events that read like a log of what was done and wh
   ];
   // Several observers write the events of different reconciles, so events may arrive out of order.
   const log = await until('the events are written', async () => {
-    // A member's bootstrap is recorded as soon as the member is ready.
+    // A member's bootstrap is recorded as soon as the member is ready. On a busy machine, a slow member is fenced for a moment.
     const lines = eventLines(await stage.kubectl('describe', 'etcd', name)).filter(
-      (line) => !line.startsWith('NoteBegun '),
+      (line) => !/^NoteBegun |^SetLabels pod \S+ (fencing it|lifting its fence)/.test(line),
     );
     return lines.length > wanted.length && lines;
   });
   assert.deepEqual(log.slice(0, wanted.length), wanted);
-  // A slow member also causes an event, but no step.
+  // A slow member also causes events about the cluster's availability.
   const turns = log.slice(wanted.length);
   assert.ok(turns.some((line) => /^Available [23] of 3 voting members reach quorum$/.test(line)));
   for (const line of turns) assert.match(line, /^(Available|Unavailable|Recovering|Recovered) /);
