@@ -98,8 +98,11 @@ test('a pod that never starts fails its attempt, and is deleted before the next'
   );
 });
 
-test('the status tells a frozen pod from one that the worker cannot reach', () => {
-  assert.match(planFor({ notes: begun, pods: pods({ isUnready: true }) }).message, /frozen/);
+test('the status tells a frozen pod from one that has just started', () => {
+  const messageIf = (createdAtMs: number): string =>
+    planFor({ notes: begun, pods: pods({ isUnready: true, createdAtMs }) }).message;
+  assert.match(messageIf(nowMs - 120_000), /frozen/);
+  assert.match(messageIf(nowMs - 5000), /is starting$/);
 });
 
 test('an attempt that had to give way says why, and a later one does not', () => {

@@ -87,7 +87,7 @@ export function plan(
     const { action, cause } = pod ? verdictOn(pod, facts, nowMs) : {};
     if (cause === 'outdatedAndDown') return begin(spec, facts, nowMs, asking);
     if (pod && !pod.deleting && action === 'keep')
-      return awaitingSnapshots(spec, notes, pod, facts) ?? running(notes, pod, facts, asking);
+      return awaitingSnapshots(spec, notes, pod, facts) ?? running(notes, pod, facts, nowMs, asking);
     const over = afterFailure(facts, notes, pod, nowMs);
     if (over) return over;
   }
@@ -217,11 +217,18 @@ function ownerOf({ resource: { group, version, kind } }: Asking, name: string, u
   return { apiVersion: `${group}/${version}`, kind, name, uid, controller: true, blockOwnerDeletion: true };
 }
 
-function running(notes: StoredBackup, pod: BackupPodFact, facts: BackupFacts, { engine }: Asking): Plan {
+function running(
+  notes: StoredBackup,
+  pod: BackupPodFact,
+  facts: BackupFacts,
+  nowMs: number,
+  { engine }: Asking,
+): Plan {
   const [{ name, trouble }, { progress }] = [pod, facts];
   const size = progress && sizeText(progress.doneBytes);
   const message =
-    trouble ?? withGaveWay(progressText(pod, facts, engine, isSnapshotFolder(notes.folder)), pod, facts);
+    trouble ??
+    withGaveWay(progressText(pod, facts, engine, isSnapshotFolder(notes.folder), nowMs), pod, facts);
   const plan = waiting(trouble ? 'PodWaiting' : 'Copying', message, askAgainMs, 'Running');
   return {
     ...plan,

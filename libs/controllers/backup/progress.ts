@@ -5,8 +5,13 @@ import { sizeText } from '../../members/backup/size.ts';
 
 /** How far an attempt is, or why it hangs. Pure. */
 
-function whySilent({ name, phase, isUnready }: BackupPodFact, engine: string, isSnapshot: boolean): string {
-  if (phase !== 'Running') return `pod ${name} is starting`;
+/** Every pod is unready at first. */
+const startsWithinMs = 60_000;
+
+function whySilent(pod: BackupPodFact, engine: string, isSnapshot: boolean, nowMs: number): string {
+  const { name, phase, isUnready, createdAtMs } = pod;
+  if (phase !== 'Running' || (isUnready && nowMs - createdAtMs < startsWithinMs))
+    return `pod ${name} is starting`;
   if (isUnready)
     return `pod ${name} does not answer its readiness probe: it is starting or frozen, or its node is lost. If that lasts, the attempt is retried`;
   return (
@@ -20,8 +25,9 @@ export function progressText(
   { progress }: BackupFacts,
   engine: string,
   isSnapshot: boolean,
+  nowMs: number,
 ): string {
-  if (!progress) return whySilent(pod, engine, isSnapshot);
+  if (!progress) return whySilent(pod, engine, isSnapshot, nowMs);
   const { doneBytes, expectedBytes, waitsFor } = progress;
   const of = expectedBytes === undefined ? '' : ` of about ${sizeText(expectedBytes)}`;
   return `${sizeText(doneBytes)}${of} copied${waitsFor ? `; no progress: waiting for ${waitsFor}` : ''}`;

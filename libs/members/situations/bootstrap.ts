@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import { counted } from '../../reconciler/counted.ts';
 import { originAnnotation } from '../backup/origin.ts';
 import { isKept, type OwnedFact, type PvcFact } from '../facts/facts.ts';
 import { kindName, nameProblem } from '../names.ts';
@@ -118,7 +119,7 @@ export const predecessorLeft: Situation = {
     const left = firstTier(facts, (object) => isLeft(object) && object.afterDelete === undefined);
     if (!left) return undefined;
     return {
-      message: `${left.objects.length} ${kindName(left.type)}(s) of a deleted resource of this name are still being deleted`,
+      message: `waiting for the deletion of ${counted(left.objects.length, kindName(left.type))} of a deleted resource of this name`,
       steps: deletions(left, 'left by a deleted resource of this name'),
       requeueAfterMs: 1000,
     };

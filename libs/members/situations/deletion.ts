@@ -58,7 +58,7 @@ export function goneDecision(facts: Facts, nowMs: number): Decided {
   const retained = `${counted(kept.length, 'PVC is', 'PVCs are')} retained until ${untilMs === null ? 'you delete them' : keepUntilText(untilMs)}`;
   let message = 'the resource and all its objects are deleted';
   if (tier)
-    message = `the resource is deleted: deleting ${tier.objects.length} ${kindName(tier.type)}(s) first`;
+    message = `the resource is deleted: deleting ${counted(tier.objects.length, kindName(tier.type))} first`;
   else if (kept.length > 0) message = `the resource is deleted: ${retained}`;
   return {
     message,

@@ -1,3 +1,4 @@
+import { counted } from '../../reconciler/counted.ts';
 import type { Facts, PvcFact } from '../facts/facts.ts';
 import { kindName } from '../names.ts';
 import { deletions } from '../steps/deletions.ts';
@@ -32,7 +33,7 @@ export function afterRestore(facts: Facts): Decided | undefined {
   }
   const why = 'it was restored without its owner reference, and is recreated';
   return {
-    message: `the namespace was restored: recreating ${copies.objects.length} ${kindName(copies.type)}(s)`,
+    message: `the namespace was restored: recreating ${counted(copies.objects.length, kindName(copies.type))}`,
     steps: deletions(copies, why),
     requeueAfterMs: 1000,
   };

@@ -4,6 +4,7 @@ import { mergePatch } from '../../../libs/kube/merge-patch.ts';
 import { dataOf } from '../../../libs/members/auth/password.ts';
 import { entriesOf } from '../../../libs/members/objects/secret.ts';
 import { labelsOf } from '../../../libs/reconciler/contract.ts';
+import { installFromDebian } from '../../support/install.ts';
 import { canary } from '../canary.ts';
 import { fromLaptop } from '../command-line.ts';
 import { chosenLifecycles, inGate } from '../lifecycles/all.ts';
@@ -14,6 +15,7 @@ import { conditionOf, openStage } from '../stage.ts';
 
 /** `quorate shell`, `logs`, `report`, `backup` and `restore`, from a machine that has only a kubeconfig. */
 
+await installFromDebian('etcdctl', 'etcd-client');
 const seen = await openStage();
 const { stage, watched } = seen;
 
@@ -95,7 +97,7 @@ describe('commands', { concurrency: 3 }, () => {
         assert.match(output, answer);
         const [args = [], input] = asks.at(-1) ?? [];
         assert.match(await quorate(['shell', name, '--member', `${name}-1`, '--', ...args], input), answer);
-        await assert.rejects(quorate(['shell', name, '--member', 'other']), /but not other/);
+        await assert.rejects(quorate(['shell', name, '--member', 'other']), /but not "other"/);
       });
 
       phase('logs has every member, and report no secret', async () => {

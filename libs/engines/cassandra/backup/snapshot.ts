@@ -3,6 +3,7 @@ import { Readable } from 'node:stream';
 import {
   type BackupAccess,
   type BackupFile,
+  counted,
   messageOf,
   type OpenBackup,
 } from '../../../sdk/internal/plan.ts';
@@ -33,7 +34,7 @@ export async function snapshotOf(hosts: string[], access: BackupAccess): Promise
     throw cassandraError('CASSANDRA_RING_CHANGES', 'the schema or the ring changed during the snapshot');
   return {
     version,
-    from: `${members} member(s)`,
+    from: counted(members, 'member'),
     parts: [schemaPartOf(Buffer.from(JSON.stringify(schema, undefined, 2))), ...snapshots.flat()],
     counts: async () => ({ tables: tables.length }),
   };

@@ -7,6 +7,7 @@ import {
   type BackupAccess,
   type BackupDriver,
   compareVersions,
+  counted,
   messageOf,
 } from '../../../sdk/internal/plan.ts';
 import { connectRedis, type RedisNode } from '../client/client.ts';
@@ -52,22 +53,22 @@ export const backupDriver: BackupDriver = {
     const [newest = ''] = shards
       .map(({ primary }) => primary.report.version)
       .sort((a, b) => compareVersions(b, a));
-    const counted = shards.map((): number | null => null);
+    const keyCounts = shards.map((): number | null => null);
     const partOf = (shard: Shard, index: number) =>
       counting(shardSnapshot(slotsOf(shard), hosts, access), (keys) => {
-        counted[index] = keys;
+        keyCounts[index] = keys;
       });
     return {
       version: newest,
-      from: `${shards.length} shard(s)`,
+      from: counted(shards.length, 'shard'),
       parts: shards.map((shard, index) => ({
         name: `shard-${String(index + 1).padStart(3, '0')}.rdb`,
         group: shard.primary.host,
         open: () => Readable.from(partOf(shard, index), { objectMode: false }),
       })),
       async counts() {
-        const known = counted.filter((keys) => keys !== null);
-        return known.length < counted.length ? {} : { keys: known.reduce((sum, keys) => sum + keys, 0) };
+        const known = keyCounts.filter((keys) => keys !== null);
+        return known.length < keyCounts.length ? {} : { keys: known.reduce((sum, keys) => sum + keys, 0) };
       },
     };
   },
