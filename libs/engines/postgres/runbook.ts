@@ -6,6 +6,7 @@ import {
   certificateFirst,
   change,
   correctingDown,
+  counted,
   type Decided,
   departureOperation,
   evictionsWithoutDowntime,
@@ -99,7 +100,7 @@ import { awaitsReplica, isRunningPrimary, partition, serversOf, type World } fro
 const healthy: Situation<World> = {
   reason: 'Healthy',
   decide: ({ primary, replicas }) => ({
-    message: `${primary?.name} is primary, with ${replicas.length} streaming replicas`,
+    message: `${primary?.name} is primary, with ${counted(replicas.length, 'streaming replica')}`,
     requeueAfterMs: 10_000,
   }),
 };

@@ -1,4 +1,5 @@
 import type { ClusterStatus, Reason } from '../../reconciler/contract.ts';
+import { counted } from '../../reconciler/counted.ts';
 import { startingPhase } from '../../reconciler/maintenance.ts';
 import { isServing } from '../health/model.ts';
 import { servesIn } from '../health/serving.ts';
@@ -45,7 +46,7 @@ export function starting(world: World, choice: Choice): Choice | undefined {
   const recordStart = stop?.startedAtMs
     ? []
     : [recordState(world, withStartTime, 'spec.stopped is unset: recording the start')];
-  const message = `starting after a stop: ${pods.filter((pod) => servesIn(world, pod)).length} members are ready`;
+  const message = `starting after a stop: ${counted(pods.filter((pod) => servesIn(world, pod)).length, 'member is', 'members are')} ready`;
   return [
     'Starting',
     {

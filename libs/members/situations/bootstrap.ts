@@ -216,7 +216,7 @@ export const notBootstrappedWith = <Where extends World>(
       formed: false,
       version,
     };
-    const why = `bootstrapping a new cluster of ${seeds} members; recorded first, so that it happens only once`;
+    const why = `bootstrapping a new cluster of ${counted(seeds, 'member')}; recorded first, so that it happens only once`;
     return {
       message: why,
       bootstraps: true,

@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import { counted } from '../../reconciler/counted.ts';
 import { recordState } from '../objects/record-state.ts';
 import type { StoredState } from '../state/stored.ts';
 import { stateOn } from '../storage/pvc-retention.ts';
@@ -22,7 +23,7 @@ export const recordingState: Situation = {
     if (isDeepStrictEqual(notes, wanted)) return undefined;
     const why = formed
       ? 'its members have their data, and can be backed up'
-      : `restoring ${seeds} members from the backup`;
+      : `restoring ${counted(seeds, 'member')} from the backup`;
     return { message: why, steps: [recordState(world, wanted, why)], requeueAfterMs: 100 };
   },
 };

@@ -50,7 +50,7 @@ export const bootstrappingWith = (foundersOf: (notes: StoredState) => number[]):
         steps: ensureServices(world, false),
         requeueAfterMs: 500,
       };
-    const why = `bootstrap complete: all ${notes.seeds} members are available`;
+    const why = `bootstrap complete: ${counted(notes.seeds, 'member is', 'members are')} available`;
     return { message: why, steps: [recordState(world, { ...notes, formed: true }, why)] };
   },
 });

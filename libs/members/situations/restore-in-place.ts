@@ -1,4 +1,5 @@
 import type { Step } from '../../reconciler/contract.ts';
+import { counted } from '../../reconciler/counted.ts';
 import { sortedJson } from '../../reconciler/digest.ts';
 import { archiverOf } from '../backup/archiving.ts';
 import { formatOrigin, type Origin, originAnnotation, replacementAnnotation } from '../backup/origin.ts';
@@ -52,7 +53,7 @@ export const replacing: Situation = {
       const message =
         archiver && left.length === 1
           ? `${why}: waiting for pod ${archiver.name} to terminate; if its node is gone, kubectl -n ${world.cluster.namespace} delete pod ${archiver.name} --force`
-          : `${why}: stopping ${pods.length} members and retaining their PVCs`;
+          : `${why}: stopping ${counted(pods.length, 'member and retaining its PVC', 'members and retaining their PVCs')}`;
       return {
         message,
         class: 'request',

@@ -149,7 +149,7 @@ export const leaving: Situation<World> = {
     );
     if (voters.length === voting.voters.length || voters.length === 0) return undefined;
     const removed = voting.voters.filter((name) => !voters.includes(name)).join(', ');
-    const why = `removing ${removed} from the voters: ${template.members} members desired`;
+    const why = `removing ${removed} from the voters: ${template.members} members wanted`;
     return {
       message: why,
       ...(surplus && { about: [surplus.name] }),
