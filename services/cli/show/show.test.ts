@@ -179,6 +179,15 @@ test('steps are sentences: no names, no bookkeeping, and no repeats', () => {
   ]);
 });
 
+test('a refused request gets no tick', () => {
+  const why = 'promotion refused: the source takes writes';
+  const reconcile = decision({
+    plan: { reason: 'PromotionFailed', message: why, steps: [{ step: 'recordNotes', why, args: {} }] },
+    steps: [{ step: 'recordNotes', why, outcome: 'done', durationMs: 1 }],
+  });
+  assert.deepEqual(stepLines(reconcile, plain), [`✘ etcd/default/a: ${why}`]);
+});
+
 test('a reconcile that could not observe shows why', () => {
   const error = { code: 'KUBE_UNREACHABLE', message: 'the Kubernetes API did not answer', retryable: true };
   assert.deepEqual(stepLines(decision({ error }), plain), [
