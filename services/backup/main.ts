@@ -42,7 +42,7 @@ function failureMessage(error: unknown): string {
   const failed: Failed = {
     ...(deleted && { deleted }),
     code: known?.code ?? 'UNEXPECTED',
-    message: [messageOf(error), known?.help]
+    message: [known?.help ? messageOf(error).replace(/\.$/, '') : messageOf(error), known?.help]
       .filter(Boolean)
       .join('. ')
       .slice(0, deleted ? 1000 : 2000),

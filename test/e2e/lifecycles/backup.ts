@@ -86,10 +86,14 @@ export async function untilComplete(
   const object = `${kind.toLowerCase()}s.quorate.io/${name}`;
   const wait = () =>
     stage.kubectl('wait', '--for=condition=Complete', object, '--timeout=60s').catch(() => '');
-  await until(`${object} is complete`, wait).catch(async (cause: unknown) => {
+  const condition = async (type: string) =>
+    conditionOf(await stage.get(`${kind.toLowerCase()}s.quorate.io`, name), type);
+  const outcome = async () =>
+    (await wait()) ? 'complete' : (await condition('Failed'))?.status === 'True' && 'failed';
+  const completion = until(`${object} is complete`, outcome).then((found) => assert.equal(found, 'complete'));
+  await completion.catch(async (cause: unknown) => {
     // The most telling lines come first, because a long report gets cut.
-    const { message } =
-      conditionOf(await stage.get(`${kind.toLowerCase()}s.quorate.io`, name), 'Complete') ?? {};
+    const { message } = (await condition('Complete')) ?? {};
     const pods = (await stage.kubectl('get', 'pods', '--no-headers')).split('\n');
     const unready = pods.filter((line) => / 0\/\d/.test(line));
     throw new Error(

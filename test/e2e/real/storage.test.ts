@@ -103,10 +103,11 @@ describe('storage', { concurrency: 3, skip }, () => {
         const filler = await (name === 'nats' ? natsFiller(cluster) : tableFiller(cluster));
         t.after(filler.close);
         // 450 MiB that do not compress, at 2 MiB/s. The file system began with 448 MiB.
+        // By docs/operations/storage.md, the last fifth of a NATS volume must last for a rolling restart, so that writer slows down.
         for (let count = 0; count < 900; count++)
           await Promise.all([
             filler.put(`filler/${count}`, randomBytes(0.375 * mib).toString('base64')),
-            sleep(250),
+            sleep(name === 'nats' && count > 480 ? 750 : 250),
           ]);
         t.diagnostic(`${shapesOf(cluster)}; ${cluster.takePause()}`);
         assert.ok(shapesOf(cluster).every((shape) => !shape.startsWith('512Mi')));
