@@ -1,6 +1,6 @@
 import { type JetStreamClient, type JetStreamManager, jetstream, jetstreamManager } from '@nats-io/jetstream';
 import { connect, type NatsConnection } from '@nats-io/transport-node';
-import { messageOf, QuorateError } from '../errors/catalogue.ts';
+import { messageOf, messageWithHelp, QuorateError } from '../errors/catalogue.ts';
 import { type ServerAccess, shownUrl } from '../service/access.ts';
 import { backoffMs, nextTickMs, wait } from '../service/backoff.ts';
 import type { Log } from '../service/log.ts';
@@ -60,7 +60,7 @@ export async function openConnection(
       return keep(nats, manager, streams, identity, outage, url, log);
     } catch (error) {
       await nats?.close();
-      outage.begin(messageOf(error));
+      outage.begin(messageWithHelp(error));
       await wait(backoffMs(attempt, retry), signal);
     }
   }
@@ -132,7 +132,7 @@ function keep(
         (error) => {
           ready = false;
           failures++;
-          if (!nats.isClosed()) outage.begin(messageOf(error));
+          if (!nats.isClosed()) outage.begin(messageWithHelp(error));
           throw unreachable(error);
         },
       )

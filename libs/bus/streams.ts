@@ -70,10 +70,24 @@ export async function ensureStreams(
     streams.map((stream, index) =>
       care === 'as they are'
         ? found[index]
-        : ensureStream(manager, stream, found[index], care[stream], isClustered, settleMs),
+        : ensureStream(manager, stream, found[index], care[stream], isClustered, settleMs).catch(
+            (error: unknown) => Promise.reject(explained(error, care)),
+          ),
     ),
   );
   return infos.map((info) => info?.created ?? 'missing').join(' ');
+}
+
+/** The disk space that NATS reserves for all streams. */
+export const reservedBytes = (limits: Record<StreamName, StreamLimits>): number =>
+  Object.values(limits).reduce((sum, { maxBytes }) => sum + maxBytes, 0);
+
+/** JetStream's "insufficient storage resources available". The client library has no name for it. */
+const insufficientStorage = 10047;
+
+function explained(error: unknown, limits: Record<StreamName, StreamLimits>): unknown {
+  if (!(error instanceof JetStreamApiError) || error.code !== insufficientStorage) return error;
+  return new QuorateError('BUS_NO_SPACE', `they reserve ${reservedBytes(limits) / mebibyte} MiB`, {}, error);
 }
 
 async function ensureStream(

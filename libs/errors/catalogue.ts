@@ -165,6 +165,11 @@ export const catalogue = {
     'a NATS stream of that name exists and was not created by Quorate',
     'Set NATS_STREAM_PREFIX.',
   ),
+  BUS_NO_SPACE: entry(
+    true,
+    "NATS has too little disk space for Quorate's streams",
+    'Give NATS more disk space, or lower QUORATE_EVENTS_MIB and QUORATE_DECISIONS_MIB.',
+  ),
   BUS_TOO_LARGE: entry(
     false,
     'a message exceeds the size limit of NATS',
@@ -415,6 +420,12 @@ export const errorsOf = <Code extends string>(entries: Record<Code, Entry>) => (
 export function messageOf(error: unknown): string {
   if (error instanceof AggregateError && error.message === '') return error.errors.map(messageOf).join('; ');
   return error instanceof Error ? error.message : String(error);
+}
+
+/** The message and what to do about it, for a place that shows only one text. */
+export function messageWithHelp(error: unknown): string {
+  const help = error instanceof QuorateError ? error.help : '';
+  return help ? `${messageOf(error).replace(/\.$/, '')}. ${help}` : messageOf(error);
 }
 
 /** An error as a record stores it. An unknown error may be transient, so it counts as retryable. */

@@ -1,5 +1,5 @@
 import { writeFileSync } from 'node:fs';
-import { messageOf, QuorateError } from '../../libs/errors/catalogue.ts';
+import { messageWithHelp, QuorateError } from '../../libs/errors/catalogue.ts';
 import type { Failed } from '../../libs/members/backup/job.ts';
 import { exitWhenIdle } from '../../libs/service/exit.ts';
 import { runProcess } from '../../libs/service/process.ts';
@@ -42,10 +42,7 @@ function failureMessage(error: unknown): string {
   const failed: Failed = {
     ...(deleted && { deleted }),
     code: known?.code ?? 'UNEXPECTED',
-    message: [known?.help ? messageOf(error).replace(/\.$/, '') : messageOf(error), known?.help]
-      .filter(Boolean)
-      .join('. ')
-      .slice(0, deleted ? 1000 : 2000),
+    message: messageWithHelp(error).slice(0, deleted ? 1000 : 2000),
     retryable: known?.retryable ?? true,
   };
   return name === 'fetch' || name === 'settle' ? failed.message : JSON.stringify(failed);

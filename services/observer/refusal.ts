@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { isError, messageOf } from '../../libs/errors/catalogue.ts';
+import { isError, messageWithHelp } from '../../libs/errors/catalogue.ts';
 import type { Kube } from '../../libs/kube/kube.ts';
 import { resourceTypes } from '../../libs/kube/object.ts';
 import type { Refusal } from '../../libs/kube/registered/registration.ts';
@@ -7,7 +7,7 @@ import type { Refusal } from '../../libs/kube/registered/registration.ts';
 /** Reports an invalid registration as an Event on its Secret, once per reason. */
 export async function reportRefusal(kube: Kube, { secret, error }: Refusal, now: Date): Promise<void> {
   const { name, namespace, uid, resourceVersion } = secret.metadata;
-  const message = `${messageOf(error)}. ${error.help}`;
+  const message = messageWithHelp(error);
   const hash = createHash('sha256').update(`${uid} ${resourceVersion} ${message}`).digest('hex').slice(0, 16);
   const time = `${now.toISOString().slice(0, 19)}Z`;
   try {

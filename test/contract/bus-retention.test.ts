@@ -137,3 +137,14 @@ test('several clients create the streams at once, on a server with space for jus
   );
   assert.equal(new Set(created).size, 1);
 });
+
+test('if NATS cannot reserve the space of the streams, the log says how much that is and what to do', async (t) => {
+  const nats = await startNats();
+  t.after(() => nats.stop());
+  const [log, stop] = [createTestLog(), new AbortController()];
+  const streams = retentionOf(retentionSettings.parse({ QUORATE_EVENTS_MIB: String(2 ** 30) }));
+  const connecting = connectBus({ url: nats.url, name: 'test', log, signal: stop.signal, streams });
+  await until('the outage is logged', () => log.lines.length > 0).finally(() => stop.abort());
+  await assert.rejects(connecting);
+  assert.match(JSON.stringify(log.lines), /they reserve 1073742912 MiB\. Give NATS more disk space/);
+});

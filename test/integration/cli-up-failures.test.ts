@@ -48,3 +48,14 @@ test("exits with kubectl's error if the API rejects a file, and leaves nothing r
   assert.deepEqual(stillRunning(started), []);
   assert.match(run.output, /kubectl did not apply the file: .*missing\.yaml/);
 });
+
+test('says that the disk is too small for NATS, instead of waiting for ever', async (t) => {
+  const pebibyteInMebibytes = String(2 ** 30);
+  const run = quorate(t, ['up', '--dir', freshFolder(t)], { QUORATE_EVENTS_MIB: pebibyteInMebibytes });
+  assert.equal(await run.exited, 1);
+  assert.match(
+    run.output,
+    /NATS has too little disk space for Quorate's streams: .* free, and needs 1365 TiB/,
+  );
+  assert.match(run.output, /lower QUORATE_EVENTS_MIB/);
+});

@@ -1,5 +1,6 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { existsSync } from 'node:fs';
+import { existsSync, statfsSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Servers } from '../../libs/reconciler/local-programs.ts';
 import { cacheFolder } from '../../libs/service/cache.ts';
@@ -7,8 +8,24 @@ import { ensurePrograms } from '../../services/cli/toolchain/ensure.ts';
 import { findPrivilege, hasApt, installPackages } from '../../services/cli/toolchain/install.ts';
 import { programsNeeded, programVariables } from '../../services/cli/toolchain/programs.ts';
 
+const gibibyte = 1024 ** 3;
+
+/** Each nats-server needs 2.8 GiB, and the databases' programs and data take the rest. */
+const neededGibibytes = 6;
+
+/** On a full disk, every test that starts NATS would wait for its timeout, and the run would take over an hour. */
+function assertDiskSpace(): void {
+  const { bavail, bsize } = statfsSync(tmpdir());
+  const free = (bavail * bsize) / gibibyte;
+  if (free < neededGibibytes)
+    throw new Error(
+      `the tests need ${neededGibibytes} GiB in ${tmpdir()}, which has ${free.toFixed(1)} GiB free. Free some, or set TMPDIR`,
+    );
+}
+
 /** Installs what the sandbox and these servers need. Returns the variables by which tests find the programs. */
 export async function installForTests(servers: Servers[]): Promise<Record<string, string>> {
+  assertDiskSpace();
   const needed = programsNeeded({ kube: false, nats: false, redis: false });
   return programVariables(await ensurePrograms(needed, console.log, { servers }));
 }

@@ -8,6 +8,7 @@ import { describeRun, runFolder, takeFolder } from '../run-folder.ts';
 import { type Images, ownImage } from '../toolchain/images.ts';
 import { type ProgramPaths, programVariables } from '../toolchain/programs.ts';
 import { type ManagedProcess, manageProcess, type ProcessDefinition, type ProcessReport } from './managed.ts';
+import { assertNatsHasSpace } from './nats-space.ts';
 import { sandbox } from './sandbox.ts';
 import { freePort, natsServer, redisServer } from './servers.ts';
 
@@ -107,6 +108,7 @@ export async function startStack(options: StackOptions): Promise<Stack> {
 
   async function startNats(): Promise<string> {
     if (given.natsUrl !== undefined) return given.natsUrl;
+    await assertNatsHasSpace(folder.dir, environment);
     const place = {
       program: need(programs, 'natsServer'),
       dir: folder.nats,
