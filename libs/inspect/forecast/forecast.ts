@@ -7,7 +7,7 @@ import { type ClusterKey, formatKey } from '../../kube/key.ts';
 import type { Kube, ReadableKube } from '../../kube/kube.ts';
 import { mergePatch } from '../../kube/merge-patch.ts';
 import type { KubeObject } from '../../kube/object.ts';
-import type { Facts } from '../../members/facts/facts.ts';
+import type { Facts, OwnedFact } from '../../members/facts/facts.ts';
 import { commandAnnotations } from '../../members/state/commands.ts';
 import { approveCommand, isPending, planHash, requiresApproval } from '../../reconciler/approval.ts';
 import type { BlockedStatus } from '../../reconciler/blocked.ts';
@@ -49,8 +49,13 @@ export interface EditForecast {
   approval?: { hash: string; isRequired: boolean; command: string; isPending?: true };
   /** The manifest's related objects. */
   related?: RelatedForecast[];
-  /** Only for a deletion: the PVCs that the cluster owns. */
-  pvcs?: string[];
+  /** Only for a deletion. */
+  storage?: OwnedStorage;
+}
+
+export interface OwnedStorage {
+  pvcs: string[];
+  membersWithoutPvc: string[];
 }
 
 /** `field` is the path with dots, e.g. `spec.size`. */
@@ -199,19 +204,17 @@ async function simulateEdit(looking: ForecastContext, edited: Edit): Promise<Edi
     blocked: blocked && { ...blocked, since },
     ...approval,
     ...(related.length > 0 && { related: related.map((object) => relatedForecast(object, simulation)) }),
-    ...(edit === 'delete' && ownedPvcs(facts as Partial<Facts>)),
+    ...(edit === 'delete' && ownedStorage(facts as Partial<Facts>)),
   };
 }
 
-const ownedPvcs = ({ claims }: Partial<Facts>): Pick<EditForecast, 'pvcs'> =>
-  claims?.ok
-    ? {
-        pvcs: claims.value
-          .filter(({ ownerUid }) => ownerUid !== null)
-          .map(({ name }) => name)
-          .sort(),
-      }
-    : {};
+function ownedStorage({ claims, pods }: Partial<Facts>): Pick<EditForecast, 'storage'> {
+  if (!claims?.ok || !pods?.ok) return {};
+  const ownNames = (objects: OwnedFact[]): string[] =>
+    objects.flatMap(({ ownerUid, name }) => (ownerUid === null ? [] : name)).sort();
+  const withoutPvc = pods.value.filter(({ claimName }) => claimName === null);
+  return { storage: { pvcs: ownNames(claims.value), membersWithoutPvc: ownNames(withoutPvc) } };
+}
 
 /** A new version may rewrite the data, so that the former one cannot read it. */
 const changesVersion = (changes: readonly Difference[]): boolean =>

@@ -4,6 +4,7 @@ import { allSimulated, type Simulated, simulated } from '../../engines/testing/s
 import { resourceTypeOf } from '../../kube/definition.ts';
 import { createMemoryKube } from '../../kube/memory-kube.ts';
 import { mergePatch } from '../../kube/merge-patch.ts';
+import { resourceTypes } from '../../kube/object.ts';
 import { forecastDeletion, forecastEdit } from './forecast.ts';
 import { summaryOf } from './summary.ts';
 
@@ -121,24 +122,49 @@ for (const name of ['postgres', 'mongodb', 'redis with one shard', 'kafka'] as c
       );
     });
 
-for (const [name, spec, data, isFinal] of [
-  ['postgres', {}, /^stays on the retained PVCs example-1, example-2, example-3;/, false],
-  ['postgres', { storage: { keepAfterDelete: '0' } }, /^is deleted with the PVCs example-1, /, true],
-  ['etcd', { pod: {} }, /^is lost, because the members have no PVCs$/, true],
-] as const)
-  test(`the deletion of ${name} with ${JSON.stringify(spec)} says what becomes of its data`, async () => {
-    const { engine, node, nowMs, settle } = simulated(name, spec);
-    await settle();
-    const looking = {
-      kube: node.kube,
-      dryKube: createMemoryKube(),
-      now: nowMs,
-      signal: new AbortController().signal,
-    };
-    const key = { engine: engine.name, namespace: 'default', name: 'example' };
-    const summary = new Map(
-      summaryOf(await forecastDeletion(looking, engine, key)).map(({ label, text }) => [label, text]),
-    );
-    assert.match(summary.get('Data') ?? '', data);
-    assert.deepEqual([summary.get('Writes'), summary.has('Cannot be undone')], ['stop', isFinal]);
+async function summaryOfDeletion({ engine, node, nowMs }: ReturnType<typeof simulated>) {
+  const { signal } = new AbortController();
+  const looking = { kube: node.kube, dryKube: createMemoryKube(), now: nowMs, signal };
+  const key = { engine: engine.name, namespace: 'default', name: 'example' };
+  const summary = summaryOf(await forecastDeletion(looking, engine, key));
+  return Object.fromEntries(summary.map(({ label, text }) => [label, text]));
+}
+
+for (const name of allSimulated)
+  test(`the plan of a deletion of ${name} names the PVCs that the deletion then leaves`, async () => {
+    const scenario = simulated(name);
+    await scenario.settle();
+    const summary = await summaryOfDeletion(scenario);
+    await scenario.delete();
+    await scenario.until('the deletion has ended', ({ steps }) => steps.length === 0);
+    const left = scenario.node.kube.kept(resourceTypes.claim).map(({ metadata }) => metadata.name);
+    assert.deepEqual(summary, {
+      Members: 'all are deleted',
+      Writes: 'stop',
+      Data: `stays on the retained PVCs ${left.sort().join(', ')}; apply the cluster again to get it back`,
+    });
   });
+
+for (const [name, spec, data] of [
+  ['postgres', { storage: { keepAfterDelete: '0' } }, /^is deleted with the PVCs example-1, /],
+  ['etcd', { pod: {} }, /^is lost, because the members have no PVCs$/],
+] as const)
+  test(`the deletion of ${name} with ${JSON.stringify(spec)} cannot be undone`, async () => {
+    const scenario = simulated(name, spec);
+    await scenario.settle();
+    const summary = await summaryOfDeletion(scenario);
+    assert.match(summary['Data'] ?? '', data);
+    assert.equal(summary['Cannot be undone'], 'only a backup can bring the data back');
+  });
+
+test('the plan of a deletion does not promise the data back if only some members have a PVC', async () => {
+  const scenario = simulated('etcd', { pod: {} });
+  await scenario.settle();
+  scenario.edit({ size: 4, pod: { persistentVolumeClaimSpec: {} } });
+  await scenario.settle();
+  const { Data } = await summaryOfDeletion(scenario);
+  assert.equal(
+    Data,
+    'stays on the retained PVCs example-4; that of example-1, example-2, example-3 is lost, because it is on no PVC',
+  );
+});

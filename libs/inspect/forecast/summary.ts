@@ -1,6 +1,6 @@
 import type { ForecastStep } from '../../reconciler/forecast.ts';
 import type { Course } from '../../reconciler/forecast-course.ts';
-import type { EditForecast } from './forecast.ts';
+import type { EditForecast, OwnedStorage } from './forecast.ts';
 
 /** What a person approves: the few lines with which a plan opens, in the CLI and in the console. Pure. */
 
@@ -22,10 +22,10 @@ const subjectsOf = (steps: ForecastStep[]): string[] => [
 ];
 
 /** Empty if nothing was simulated. */
-export function summaryOf({ edit, changes, forecast, pvcs }: EditForecast): SummaryLine[] {
+export function summaryOf({ edit, changes, forecast, storage }: EditForecast): SummaryLine[] {
   const { course, steps, refusedRevert } = forecast;
   if (!course) return [];
-  if (edit === 'delete') return pvcs ? deletionLines(steps, pvcs) : [];
+  if (edit === 'delete') return storage ? deletionLines(steps, storage) : [];
   // An engine that stores no state does not report its start as one.
   const isStart = changes.some(({ field, before }) => field === 'spec.stopped' && before === true);
   const phase = isStart && forecast.end === 'rests' ? 'Starting' : forecast.status?.['phase'];
@@ -47,16 +47,22 @@ export function summaryOf({ edit, changes, forecast, pvcs }: EditForecast): Summ
 }
 
 /** The simulation ends long before retained PVCs expire. Its last message says when they do. */
-function deletionLines(steps: ForecastStep[], pvcs: string[]): SummaryLine[] {
+function deletionLines(steps: ForecastStep[], { pvcs, membersWithoutPvc }: OwnedStorage): SummaryLine[] {
   const stop: SummaryLine[] = [
     { label: 'Members', text: 'all are deleted', tone: 'bad' },
     { label: 'Writes', text: 'stop', tone: 'bad' },
   ];
   const deleted = subjectsOf(steps.filter(({ consequence }) => consequence === 'deletesData'));
   const retained = pvcs.filter((name) => !deleted.includes(name));
+  const kept = `stays on the retained PVCs ${namesText(retained)}`;
+  if (retained.length > 0 && membersWithoutPvc.length === 0)
+    return [
+      ...stop,
+      { label: 'Data', text: `${kept}; apply the cluster again to get it back`, tone: 'warning' },
+    ];
   if (retained.length > 0) {
-    const text = `stays on the retained PVCs ${namesText(retained)}; apply the cluster again to get it back`;
-    return [...stop, { label: 'Data', text, tone: 'warning' }];
+    const text = `${kept}; that of ${namesText(membersWithoutPvc)} is lost, because it is on no PVC`;
+    return [...stop, { label: 'Data', text, tone: 'bad' }];
   }
   const text =
     pvcs.length === 0

@@ -42,13 +42,18 @@ export function scenarioWith(engine: Engine, node: SimulatedNode, spec: object) 
     edit(change: object): void {
       for (const resource of kube.kept(type)) Object.assign(resource['spec'] as object, change);
     },
-    /** Deletes the resource, and applies it again when its pods are gone. */
-    async undo(): Promise<void> {
+    /** Deletes the resource, and returns it when its pods are gone. */
+    async delete(): Promise<KubeObject> {
       const [resource] = kube.kept(type);
       assert.ok(resource);
       kube.remove(type, resource);
       collectGarbage(kube, resource);
       await scenario.until('its pods are gone', () => scenario.pods().length === 0);
+      return resource;
+    },
+    /** Deletes the resource, and applies it again when its pods are gone. */
+    async undo(): Promise<void> {
+      const resource = await scenario.delete();
       apply(`${resource.metadata.uid}-again`, resource['spec']);
     },
     async pass(): Promise<Plan> {
