@@ -2,20 +2,46 @@ import { engineNames } from '../../engines/names.ts';
 import { plannerOf } from '../../engines/planners.ts';
 import type { Engine } from '../../reconciler/contract.ts';
 import type { Decision, StepRecord } from '../../reconciler/decision.ts';
+import type { Colour, Paint } from './paint.ts';
 
 /** A step as people read it: without its name, which is for programs. Pure. */
 
-export type MarkedStep = StepRecord & { isBookkeeping?: true };
+export interface StepMarks {
+  isBookkeeping?: true;
+  /** It stores that a request has failed or was refused. The step succeeds, but must not be shown as good news. */
+  recordsFailure?: true;
+}
 
-/** The results of a reconcile's steps. Only its plan says which of them are bookkeeping. */
+export type MarkedStep = StepRecord & StepMarks;
+
+/** The results of a reconcile's steps, with the marks that only its plan can give them. */
 export function markedSteps({ plan, steps }: Decision): MarkedStep[] {
   const bookkeeping = plan?.steps.filter(({ isBookkeeping }) => isBookkeeping) ?? [];
-  return steps.map((record) =>
-    bookkeeping.some(({ step, why }) => step === record.step && why === record.why)
-      ? { ...record, isBookkeeping: true }
-      : record,
-  );
+  const failure = plan && /(Failed|Refused)$/.test(plan.reason) ? plan.message : undefined;
+  return steps.map((record) => ({
+    ...record,
+    ...(bookkeeping.some(({ step, why }) => step === record.step && why === record.why) && {
+      isBookkeeping: true,
+    }),
+    ...(record.step === 'recordNotes' && record.why === failure && { recordsFailure: true }),
+  }));
 }
+
+const symbols: Record<StepRecord['outcome'], [Colour, string]> = {
+  done: ['green', '✔'],
+  nothing: ['dim', '·'],
+  moved: ['yellow', '↻'],
+  failed: ['red', '✘'],
+  skipped: ['dim', '–'],
+};
+
+type Result = Pick<MarkedStep, 'outcome' | 'recordsFailure'>;
+
+/** The outcome that decides a step's symbol and colour. */
+export const shownOutcome = ({ outcome, recordsFailure }: Result): StepRecord['outcome'] =>
+  outcome === 'done' && recordsFailure ? 'failed' : outcome;
+
+export const stepSymbol = (step: Result, paint: Paint): string => paint(...symbols[shownOutcome(step)]);
 
 /** With the time at which each began. They run one after the other once the plan is made, and a record has their durations. */
 export function timedSteps(decision: Decision): (MarkedStep & { atMs: number })[] {

@@ -1,6 +1,6 @@
 import type { Blocked } from '../../reconciler/contract.ts';
 import { blockedBy, type Decision, type StepRecord } from '../../reconciler/decision.ts';
-import { markedSteps } from '../text/steps.ts';
+import { markedSteps, type StepMarks } from '../text/steps.ts';
 import type { Difference } from './differences.ts';
 import type { History, Incarnation } from './history.ts';
 import { type Change, isSetback, isUserEdit, pluralOf } from './objects.ts';
@@ -14,7 +14,7 @@ export interface ReconcileCause {
   decision: string;
   time: string;
   /** Empty if the reconcile only reported it. */
-  steps: { step: string; why: string; isBookkeeping?: true }[];
+  steps: ({ step: string; why: string } & StepMarks)[];
   reason: string;
   message: string;
   blocked?: Blocked;
@@ -67,10 +67,11 @@ export function causeOf(history: History, decision: Decision, asked?: readonly S
     type: 'pass',
     decision: decision.id,
     time: decision.time,
-    steps: shown.map(({ step, why, isBookkeeping }) => ({
+    steps: shown.map(({ step, why, isBookkeeping, recordsFailure }) => ({
       step,
       why,
       ...(isBookkeeping && { isBookkeeping }),
+      ...(recordsFailure && { recordsFailure }),
     })),
     reason: plan?.reason ?? error?.code ?? '',
     message: plan?.message ?? error?.message ?? '',

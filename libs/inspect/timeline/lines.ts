@@ -1,5 +1,5 @@
-import type { StepRecord } from '../../reconciler/decision.ts';
 import type { Colour, Paint } from '../text/paint.ts';
+import { type MarkedStep, stepSymbol } from '../text/steps.ts';
 import type { Change } from './objects.ts';
 import { observations } from './observations.ts';
 import { fold, isInSteps, phrase } from './text.ts';
@@ -110,23 +110,15 @@ function triggerText({ wokenBy }: Reconcile): string {
   ).join('; ');
 }
 
-const marks: Record<StepRecord['outcome'], [Colour, string]> = {
-  done: ['green', '✔'],
-  nothing: ['dim', '·'],
-  moved: ['yellow', '↻'],
-  failed: ['red', '✘'],
-  skipped: ['dim', '–'],
-};
-
 export function stepWords(
-  { outcome, detail }: Pick<StepRecord, 'outcome' | 'detail'>,
+  step: Pick<MarkedStep, 'outcome' | 'detail' | 'recordsFailure'>,
   text: string,
   paint: Paint,
 ): string {
-  const [colour, mark] = marks[outcome];
+  const { outcome, detail } = step;
   const reported =
     outcome === 'done' ? detail && ` (${detail})` : `; ${outcome}${detail ? `: ${detail}` : ''}`;
-  return `${paint(colour, mark)} ${text}${reported ?? ''}`;
+  return `${stepSymbol(step, paint)} ${text}${reported ?? ''}`;
 }
 
 /** Collapses consecutive reconciles that changed nothing. */

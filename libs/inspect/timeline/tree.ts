@@ -1,5 +1,5 @@
 import type { Paint } from '../text/paint.ts';
-import { stepSentence } from '../text/steps.ts';
+import { stepSentence, stepSymbol } from '../text/steps.ts';
 import type { Cause, ReconcileCause } from './cause.ts';
 import { changeColour, shortId } from './lines.ts';
 import { observations, presence } from './observations.ts';
@@ -67,7 +67,7 @@ function reconcileBranch(cause: ReconcileCause, paint: Paint, isVerbose: boolean
   const done = shown.map((each) =>
     isVerbose
       ? `did ${paint('green', each.step)}: ${each.why}`
-      : `${paint('green', '✔')} ${stepSentence(each)}`,
+      : `${stepSymbol({ ...each, outcome: 'done' }, paint)} ${stepSentence(each)}`,
   );
   const between =
     skipped === 0 ? '' : paint('dim', `, ${skipped} ${skipped === 1 ? 'reconcile' : 'reconciles'} later`);

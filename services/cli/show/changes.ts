@@ -1,8 +1,8 @@
 import type { ClusterView } from '../../../libs/inspect/fleet/cluster.ts';
 import type { JudgedCondition } from '../../../libs/inspect/fleet/conditions.ts';
 import type { Paint } from '../../../libs/inspect/text/paint.ts';
-import { markedSteps, stepSentence } from '../../../libs/inspect/text/steps.ts';
-import type { Decision, StepRecord } from '../../../libs/reconciler/decision.ts';
+import { markedSteps, stepSentence, stepSymbol } from '../../../libs/inspect/text/steps.ts';
+import type { Decision } from '../../../libs/reconciler/decision.ts';
 
 /** What changed between two views of all clusters, one line each: phases, members, conditions. Pure. */
 export function changeLines(before: readonly ClusterView[], after: readonly ClusterView[]): string[] {
@@ -65,20 +65,15 @@ const troubleIn = (view: ClusterView | undefined): JudgedCondition[] =>
 const isAtRest = (view: ClusterView | undefined): boolean =>
   view?.settled === true && !troubleIn(view).some(({ verdict }) => verdict === 'progress');
 
-/** Storing that a request has failed is a step that succeeds, but no good news. */
-const recordsFailure = ({ plan }: Decision, { step, why }: StepRecord): boolean =>
-  step === 'recordNotes' && why === plan?.message && /(Failed|Refused)$/.test(plan.reason);
-
 /** One line for each attempted step of a reconcile, and for its error. Pure. */
 export function stepLines(decision: Decision, paint: Paint): string[] {
   const lines = markedSteps(decision).flatMap((step) => {
     const { outcome, detail, isBookkeeping } = step;
     if (isBookkeeping && outcome !== 'failed') return [];
-    const text = `${decision.key}: ${stepSentence(step)}`;
-    if (outcome === 'done' && recordsFailure(decision, step)) return [`${paint('red', '✘')} ${text}`];
-    if (outcome === 'done') return [`${paint('green', '✔')} ${text}${detail ? ` (${detail})` : ''}`];
-    if (outcome === 'moved') return [`${paint('yellow', '↻')} ${text}; precondition failed: ${detail ?? ''}`];
-    if (outcome === 'failed') return [`${paint('red', '✘')} ${text}; failed: ${detail ?? ''}`];
+    const text = `${stepSymbol(step, paint)} ${decision.key}: ${stepSentence(step)}`;
+    if (outcome === 'done') return [`${text}${detail ? ` (${detail})` : ''}`];
+    if (outcome === 'moved') return [`${text}; precondition failed: ${detail ?? ''}`];
+    if (outcome === 'failed') return [`${text}; failed: ${detail ?? ''}`];
     return [];
   });
   const { error } = decision;

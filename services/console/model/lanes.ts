@@ -1,4 +1,4 @@
-import { markedSteps, stepSentence } from '../../../libs/inspect/text/steps.ts';
+import { markedSteps, shownOutcome, stepSentence } from '../../../libs/inspect/text/steps.ts';
 import { nameOf } from '../../../libs/inspect/timeline/objects.ts';
 import { cut } from '../../../libs/inspect/timeline/text.ts';
 import { blockedBy, type Decision, type StepRecord } from '../../../libs/reconciler/decision.ts';
@@ -79,7 +79,15 @@ function marksOf({ records, timesMs }: RecordHistory, moment: number): Mark[] {
     const { outcome, durationMs, isBookkeeping } = marked;
     const label = cut(stepSentence(marked), longestLabel);
     if (outcome === 'failed' || (outcome !== 'skipped' && !isBookkeeping))
-      marks.push({ lane: 'steps', moment, step, timeMs: beginMs, count: 1, tone: stepTones[outcome], label });
+      marks.push({
+        lane: 'steps',
+        moment,
+        step,
+        timeMs: beginMs,
+        count: 1,
+        tone: stepTones[shownOutcome(marked)],
+        label,
+      });
     beginMs += durationMs;
   }
   return marks;
