@@ -14,6 +14,8 @@ export interface TestStore {
   store: Store;
   /** How it is opened, for another process. */
   opening: Parameters<typeof openStore>;
+  /** The Secret's entries under their usual names, if `opening` names others in `secretKeys`. */
+  usualCredentials?: Record<string, string>;
   /** The same with invalid credentials; absent if the store has no authentication. */
   refused?: Store;
   /** The same with a missing bucket; absent if buckets are created on demand. */
@@ -71,6 +73,7 @@ export const stores: Record<string, () => Promise<TestStore>> = {
     });
     return {
       ...(await opened(server, { s3 }, { s3: { ...s3, bucket: 'nowhere' } }, keys('ours-alone'))),
+      usualCredentials: { AWS_ACCESS_KEY_ID: 'quorate', AWS_SECRET_ACCESS_KEY: 'ours-alone' },
       refused: await openStore({ s3 }, keys('theirs'), ''),
       ...(!isSeaweed && { files: join(server.dir, bucket, 'quorate') }),
     };

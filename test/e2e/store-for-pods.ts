@@ -32,7 +32,7 @@ export async function startStoreForPods(
   const host = await hostForPods(stage);
   const started = await stores[kind]?.();
   if (!started?.server) throw new Error(`there is no store ${kind}`);
-  const { store, server, files = server.dir, opening } = started;
+  const { store, server, files = server.dir, opening, usualCredentials } = started;
   const link = await linkTo({ host: '127.0.0.1', port: server.port }, 0, host);
   atEnd(async () => {
     await link.close();
@@ -44,22 +44,13 @@ export async function startStoreForPods(
     files,
     link,
     endpoint: `http://${host ?? '127.0.0.1'}:${link.port}`,
-    credentials: withUsualKeys(opening[1]),
+    credentials: usualCredentials ?? opening[1],
     skip:
       stage.bench.kubernetes === 'real' &&
       host === undefined &&
       'the store is on this machine, which is not in the network of the nodes',
   };
 }
-
-/** The contract tests name the S3 key in `secretKeys`. These tests' destinations do not. */
-const withUsualKeys = ({
-  ACCESS_SECRET_KEY: key,
-  ...entries
-}: Record<string, string>): Record<string, string> => ({
-  ...entries,
-  ...(key && { AWS_SECRET_ACCESS_KEY: key }),
-});
 
 /** This machine's address in the network of the nodes; `undefined` in the sandbox, whose pods have the machine's own network. */
 export async function hostForPods({ kubectl, bench }: Stage): Promise<string | undefined> {

@@ -83,15 +83,17 @@ export async function untilComplete(
   kind: string,
   name: string,
 ): Promise<void> {
-  const object = `${kind.toLowerCase()}s.quorate.io/${name}`;
-  const wait = () =>
-    stage.kubectl('wait', '--for=condition=Complete', object, '--timeout=60s').catch(() => '');
-  const condition = async (type: string) =>
-    conditionOf(await stage.get(`${kind.toLowerCase()}s.quorate.io`, name), type);
-  const outcome = async () =>
-    (await wait()) ? 'complete' : (await condition('Failed'))?.status === 'True' && 'failed';
-  const completion = until(`${object} is complete`, outcome).then((found) => assert.equal(found, 'complete'));
-  await completion.catch(async (cause: unknown) => {
+  const resource = `${kind.toLowerCase()}s.quorate.io`;
+  const object = `${resource}/${name}`;
+  const condition = async (type: string) => conditionOf(await stage.get(resource, name), type);
+  async function hasEnded(): Promise<boolean> {
+    const wait = stage.kubectl('wait', '--for=condition=Complete', object, '--timeout=60s');
+    return (await wait.catch(() => '')) !== '' || (await condition('Failed'))?.status === 'True';
+  }
+  try {
+    await until(`${object} has ended`, hasEnded);
+    assert.equal((await condition('Complete'))?.status, 'True');
+  } catch (cause) {
     // The most telling lines come first, because a long report gets cut.
     const { message } = (await condition('Complete')) ?? {};
     const pods = (await stage.kubectl('get', 'pods', '--no-headers')).split('\n');
@@ -100,7 +102,7 @@ export async function untilComplete(
       [`${object}: ${message}`, ...unready, await stage.kubectl('describe', object)].join('\n'),
       { cause },
     );
-  });
+  }
 }
 
 /** A drill reads the restored data and reports the amount. */
