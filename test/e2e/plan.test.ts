@@ -152,7 +152,7 @@ async function forecastThenApply(
   await cluster.settled(spec.size);
   if (isDisturbed(passes(), leader)) return undefined;
   assert.deepEqual([applied.code, size, currentVersion], [0, spec.size, spec.version], applied.out);
-  assert.match(applied.out, /✔ .*: (AddMember|RemoveMember|SetImage): /);
+  assert.match(applied.out, /✔ .*: (adds a member|removing it|updating)\b/);
   assert.match(await stage.apply(manifest), /unchanged/);
   compare(forecast.forecast.steps, stepsDone(passes()));
   return { ...forecast, leader };

@@ -17,9 +17,10 @@ function namesText(names: string[]): string {
   return [...names.slice(0, maxNames), ...(more > 0 ? [`and ${more} more`] : [])].join(', ');
 }
 
-const subjectsOf = (steps: ForecastStep[]): string[] => [
-  ...new Set(steps.flatMap(({ subject }) => subject ?? [])),
-];
+const subjectsOf = (steps: ForecastStep[]): string[] =>
+  [...new Set(steps.flatMap(({ subject }) => subject ?? []))].sort(
+    new Intl.Collator('en', { numeric: true }).compare,
+  );
 
 /** Empty if nothing was simulated. */
 export function summaryOf({ edit, changes, forecast, storage }: EditForecast): SummaryLine[] {

@@ -47,11 +47,11 @@ function clusterChanges(before: ClusterView | undefined, after: ClusterView): st
   for (const member of before?.members ?? []) {
     if (!after.members.some(({ name }) => name === member.name)) say(`member ${member.name} gone`);
   }
-  for (const { type, verdict, reason, title, message } of troubleIn(after)) {
+  for (const { type, verdict, title, message } of troubleIn(after)) {
     const was = troubleIn(before).find((each) => each.type === type);
-    // The wording of a standing warning changes with each member that restarts.
+    // The reason and the message of a standing warning change with each member that restarts.
     const isStanding = verdict === 'warning' && !after.notes.some((note) => note.type === type);
-    const isNews = !was || (isStanding ? was.reason !== reason : was.message !== message);
+    const isNews = !was || (isStanding ? was.title !== title : was.message !== message);
     if (isNews) say(message ? `${title}: ${message}` : title);
   }
   if (before?.phase !== after.phase) say(`phase ${after.phase}`);

@@ -143,6 +143,17 @@ test('only what changed becomes a line', () => {
   assert.deepEqual(changeLines(after, none), ['etcd/default/a: gone']);
 });
 
+test('a standing warning is printed once, although its reason changes with each restart', () => {
+  const warned = (reason: string) => {
+    const conditions = [
+      { type: 'SurvivesNodeLoss', status: 'False', reason, message: `because of ${reason}` },
+    ];
+    return [viewCluster('etcd', resource({ ...running, conditions }), [])];
+  };
+  assert.match(changeLines([], warned('One')).join(), /Would not survive the loss of a node: because of One/);
+  assert.deepEqual(changeLines(warned('One'), warned('Another')), []);
+});
+
 test('a stopped cluster is not called available', () => {
   const conditions = [{ type: 'Stopped', status: 'True', reason: 'Stopped', message: '' }];
   const stopped = viewCluster('etcd', resource({ ...running, conditions }), []);
