@@ -7,11 +7,11 @@ import { execute } from '../../kubernetes/nodes.ts';
 /** Clients in Java and Python. They need a JDK, Maven, and Debian's python3-psycopg2 and python3-venv. */
 
 const artifacts = [
-  'com.zaxxer:HikariCP:6.3.0',
-  'org.slf4j:slf4j-api:2.0.17',
-  'org.slf4j:slf4j-nop:2.0.17',
-  'org.postgresql:postgresql:42.7.7',
-  'com.mysql:mysql-connector-j:9.3.0',
+  'com.zaxxer:HikariCP:7.1.0',
+  'org.slf4j:slf4j-api:2.0.20',
+  'org.slf4j:slf4j-nop:2.0.20',
+  'org.postgresql:postgresql:42.7.15',
+  'com.mysql:mysql-connector-j:26.10.0',
 ];
 
 async function hikari(): Promise<string[]> {
@@ -25,7 +25,7 @@ async function hikari(): Promise<string[]> {
 }
 
 async function redisPy(): Promise<string[]> {
-  const folder = await install({ pip: ['redis==5.2.1'] });
+  const folder = await install({ pip: ['redis==8.2.1'] });
   return [join(folder, 'python/bin/python'), join(import.meta.dirname, 'redis_py.py')];
 }
 

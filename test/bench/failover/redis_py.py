@@ -1,4 +1,4 @@
-"""redis-py without retries, as RQ uses it. It prints as test/explore/clients/defaults/main.ts does."""
+"""redis-py without retries, so that each error is counted. It prints as test/explore/clients/defaults/main.ts does."""
 
 import os
 import sys
@@ -6,10 +6,14 @@ import threading
 import time
 
 import redis
+from redis.backoff import NoBackoff
+from redis.retry import Retry
 
 threading.Thread(target=lambda: (sys.stdin.read(), os._exit(0))).start()
 timeouts = {"socket_connect_timeout": 3, "socket_timeout": 10} if sys.argv[1:] else {}
-client = redis.Redis.from_url(os.environ["BINDING_uri"], ssl_ca_data=os.environ["BINDING_ca_crt"], **timeouts)
+client = redis.Redis.from_url(
+    os.environ["BINDING_uri"], ssl_ca_data=os.environ["BINDING_ca_crt"], retry=Retry(NoBackoff(), 0), **timeouts
+)
 since = time.time()
 print("pool-0 started", flush=True)
 while True:
