@@ -91,7 +91,7 @@ describe('physical backups of MongoDB', { skip }, () => {
     await backUp('refused');
     const { status, message } = await ended('Backup', 'refused');
     assert.equal(status['state'], 'Failed');
-    assert.match(message, /needs 5 members, and there are 3/);
+    assert.match(message, /needs 5 members, and the cluster has 3/);
   });
 
   phase('a backup has every earlier write, and the next one stores little', async (t) => {

@@ -4,6 +4,7 @@ import {
   type Condition,
   type ConditionType,
   clientServiceName,
+  counted,
   type Decided,
   differingFields,
   diskTrouble,
@@ -118,7 +119,7 @@ function conditions(world: World, reason: Reason, decided: Decided): Condition[]
     condition(
       'Scaling',
       isLocked ? undefined : isScaling,
-      [reason, `${voters} voting members, ${world.template.members} wanted`],
+      [reason, `${counted(voters, 'voting member')}, ${world.template.members} wanted`],
       ['SizeReached', `no scaling is in progress, ${world.template.members} wanted`],
     ),
     condition(

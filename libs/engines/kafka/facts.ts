@@ -1,4 +1,4 @@
-import type { Answer, Facts } from '../../sdk/internal/plan.ts';
+import { type Answer, counted, type Facts } from '../../sdk/internal/plan.ts';
 import type { Topic, TopicsFact } from './topics.ts';
 import type { UsersStatus } from './users.ts';
 
@@ -203,7 +203,7 @@ export const isCurrent = ({ voters, observers }: QuorumFact, number: number): bo
 /** Why this member cannot be restarted now. */
 export function whyNeeded({ partitions, voters }: OverviewFact, number: number): string | undefined {
   const needing = partitions.needed[number];
-  if (needing !== undefined) return `${needing} partitions would fall below min.insync.replicas`;
+  if (needing !== undefined) return `${counted(needing, 'partition')} would fall below min.insync.replicas`;
   const behind = voters.find((voter) => voter.number !== number && !voter.isCurrent);
   return behind && `the controller of member ${behind.number} has not caught up`;
 }

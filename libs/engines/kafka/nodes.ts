@@ -1,4 +1,4 @@
-import { majorityServes, type WhyIrreplaceable, whyPvcNeeded } from '../../sdk/internal/plan.ts';
+import { counted, majorityServes, type WhyIrreplaceable, whyPvcNeeded } from '../../sdk/internal/plan.ts';
 import { nameIn, numberIn, type World } from './topology.ts';
 
 /** Handles the loss of a Kubernetes node. An evicted broker transfers its partition leadership itself. */
@@ -8,10 +8,11 @@ export const whyIrreplaceable: WhyIrreplaceable<World> = (world, name) => {
   const voters = overview?.voters.map(({ number }) => nameIn(world, number)) ?? [];
   if (!overview || !majorityServes(world, [name], voters)) return 'the remaining controllers have no quorum';
   const { leaderless, firstLeaderless, sole, needed } = overview.partitions;
-  if (leaderless > 0) return `${leaderless} partitions have no leader, e.g. ${firstLeaderless}`;
+  if (leaderless > 0)
+    return `${counted(leaderless, 'partition has', 'partitions have')} no leader, e.g. ${firstLeaderless}`;
   const number = numberIn(world, { name });
-  if (sole?.[number]) return `it has the only in-sync replica of ${sole[number]} partitions`;
+  if (sole?.[number]) return `it has the only in-sync replica of ${counted(sole[number], 'partition')}`;
   return needed[number]
-    ? `${needed[number]} partitions would fall below min.insync.replicas`
+    ? `${counted(needed[number], 'partition')} would fall below min.insync.replicas`
     : whyPvcNeeded(world, name);
 };

@@ -1,4 +1,5 @@
 import {
+  counted,
   type Holder,
   type KubeObject,
   pending,
@@ -42,7 +43,7 @@ export function topicOf(holder: Holder, brokers: number): Topic | string {
   const { partitions, replicationFactor = 1, config = {} } = read.data;
   const max = tenant && (tenant.maxPartitions ?? 100);
   if (max !== undefined && partitions > max) return `spec.partitions: this namespace may have at most ${max}`;
-  if (replicationFactor > brokers) return `spec.replicationFactor: exceeds the ${brokers} brokers`;
+  if (replicationFactor > brokers) return `spec.replicationFactor: exceeds the ${counted(brokers, 'broker')}`;
   const unset = recordedKeys(holder)
     .split(',')
     .filter((key) => key !== '' && !Object.hasOwn(config, key));
@@ -84,7 +85,7 @@ function verdictOf(
   if (found.partitions > topic.partitions)
     return {
       reason: 'TopicTooLarge',
-      message: `it has ${found.partitions} partitions, and Kafka cannot remove partitions`,
+      message: `it has ${counted(found.partitions, 'partition')}, and Kafka cannot remove partitions`,
     };
   // A later reassignment is a rebalancing.
   const isReassigned = found.isMoving && holder.claim.shown?.reason !== ready.reason;

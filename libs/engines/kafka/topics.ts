@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { type Answer, type Cause, refuseSettings } from '../../sdk/internal/plan.ts';
+import { type Answer, type Cause, counted, refuseSettings } from '../../sdk/internal/plan.ts';
 
 /** Validates and reconciles `spec.topics`. */
 
@@ -71,7 +71,8 @@ export function checkTopics(
     if (names.has(name)) refuse('name', `${name} is listed twice`);
     names.add(name);
     for (const [field, factor = 1] of Object.entries({ copies, replicationFactor }))
-      if (factor > members) refuse(field, `replication factor ${factor} exceeds the ${members} members`);
+      if (factor > members)
+        refuse(field, `replication factor ${factor} exceeds the ${counted(members, 'member')}`);
   }
 }
 
@@ -204,7 +205,7 @@ export function topicCauses(asked: Topic[], present: Answer<TopicsFact> | undefi
     }
     const has = present?.ok ? (present.value[name]?.partitions ?? 0) : 0;
     if (has <= partitions) return [];
-    const problem = `it has ${has} partitions and the spec has ${partitions}, but Kafka cannot remove partitions`;
+    const problem = `it has ${counted(has, 'partition')} and the spec has ${partitions}, but Kafka cannot remove partitions`;
     const action = `set its partitions to ${has}; or delete the topic with its messages, and Quorate recreates it`;
     return [{ reason: 'TopicTooLarge', object: `topic ${name}`, problem, action, sinceMs: 0 }];
   });

@@ -63,7 +63,7 @@ test('a spec gets physical backups only with five members of 8.0 or later', () =
   const problem = (version: string, members: number) =>
     mongodbSpec.safeParse({ version, members, backup }).error?.issues[0]?.message;
   assert.equal(problem('8.0.23', 5), undefined);
-  assert.match(problem('8.0.23', 4) ?? '', /needs 5 members, and there are 4/);
+  assert.match(problem('8.0.23', 4) ?? '', /needs 5 members, and the cluster has 4/);
   assert.match(problem('7.0.34', 5) ?? '', /needs MongoDB 8.0 or later/);
 });
 

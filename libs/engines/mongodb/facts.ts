@@ -79,7 +79,7 @@ export function whyNoPhysicalBackup(version: string, members: number): string | 
   if (partsOf(version).major < 8)
     return `a physical backup needs MongoDB 8.0 or later, and this is ${version}`;
   return members < minVotersToLock
-    ? `a physical backup locks a secondary, so it needs ${minVotersToLock} members, and there are ${members}`
+    ? `a physical backup locks a secondary, so it needs ${minVotersToLock} members, and the cluster has ${members}`
     : undefined;
 }
 

@@ -75,7 +75,7 @@ const majorityLost: Situation = {
       ...Object.values(facts.members).map((report) => (report.ok ? report.value.voters : 0)),
     );
     if (pods.length * 2 > voters) return undefined;
-    const evidence = `${pods.length} members still have their data, which is not a majority of the meta group`;
+    const evidence = `the members that still have their data (${pods.length}) are not a majority of the meta group`;
     return {
       message: evidence,
       blocked: {

@@ -152,7 +152,14 @@ export const session: Scenario = (seen, phase) => {
   });
 
   phase('after the loss of all pods, it starts again empty', async () => {
+    // Otherwise a new member may copy the keys in the second for which the last pod is terminating.
+    await cache.patch({ paused: true });
+    await cache.until(
+      'it is paused',
+      () => seen.watched.decisions(cache.name).at(-1)?.plan?.reason === 'Paused',
+    );
     await cache.loses(...cache.pods().map(podName));
+    await cache.patch({ paused: false });
     await cache.settles();
     await cache.holds(0);
     await cache.fill();

@@ -129,7 +129,7 @@ export const leaving: Situation<World> = {
       const steps = [recordState(world, { ...notes, leaving: last.name }, why)];
       return { message: why, steps, requeueAfterMs: 100 };
     }
-    const evidence = `keyspace ${most.keyspace} has replication factor ${most.copies}, but only ${remaining} members would remain`;
+    const evidence = `keyspace ${most.keyspace} has replication factor ${most.copies}, but only ${counted(remaining, 'member')} would remain`;
     return {
       message: `${last.name}: ${evidence}`,
       blocked: {

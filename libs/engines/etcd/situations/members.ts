@@ -1,5 +1,6 @@
 import {
   type Blocked,
+  counted,
   createMember,
   deletePod,
   deletePvc,
@@ -64,7 +65,7 @@ function startOf(world: QuorateWorld, member: Member): Start {
 const crashesWithoutPvc = 'it crashes with an outdated spec, and has no PVC';
 
 const whySurplus = ({ membership, template }: QuorateWorld): string =>
-  `there are ${membership.voters.length} voting members and ${template.members} are wanted`;
+  `there are ${membership.voters.length} voting members and ${counted(template.members, 'is', 'are')} wanted`;
 
 /** A learner is the one membership change in flight. It is promoted or removed before any other change. */
 const learner: MemberSituation = {

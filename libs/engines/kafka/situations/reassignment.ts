@@ -1,5 +1,6 @@
 import {
   amountOfQuantity as amountOf,
+  counted,
   type Decided,
   type Situation,
   type Step,
@@ -88,14 +89,14 @@ export function draining(
   const left = replicasElsewhere(copies, members);
   if (moving > 0)
     return {
-      message: `${why}: ${moving} partitions are being reassigned, with ${left} more replicas pending`,
+      message: `${why}: ${counted(moving, 'partition is', 'partitions are')} being reassigned, with ${counted(left, 'more replica')} pending`,
       requeueAfterMs: 1000,
     };
   if (left === 0) return undefined;
   if (mostCopies > members.length) {
     const shrinking = shrinkingInternalTopics(world, overview, members);
     if (shrinking) return shrinking;
-    const evidence = `some partitions have replication factor ${mostCopies}, but only ${members.length} brokers can host them`;
+    const evidence = `some partitions have replication factor ${mostCopies}, but only ${counted(members.length, 'broker')} can host them`;
     return {
       message: `${why}: ${evidence}`,
       blocked: {
@@ -131,11 +132,11 @@ export const spreading: Situation<World> = {
     const { uneven, partitions } = overview;
     if (partitions.moving > 0)
       return {
-        message: `${partitions.moving} partitions are being reassigned${uneven > 0 ? `, with at least ${uneven} more pending` : ''}`,
+        message: `${counted(partitions.moving, 'partition is', 'partitions are')} being reassigned${uneven > 0 ? `, with at least ${uneven} more pending` : ''}`,
         requeueAfterMs: 1000,
       };
     if (uneven === 0 || rateIn(world) === 0) return undefined;
-    const why = `rebalancing: reassigning ${uneven} partitions to brokers with fewer replicas`;
+    const why = `rebalancing: reassigning ${counted(uneven, 'partition')} to brokers with fewer replicas`;
     const steps = [movePartitions(world, overview, brokersIn(world), why)];
     return { message: why, steps, requeueAfterMs: 1000 };
   },
@@ -202,7 +203,7 @@ export const movesCancelled: Situation<World> = {
     // An unthrottled reassignment was not started by Quorate.
     if (!overview || rateIn(world) > 0 || overview.rate === null || overview.partitions.moving === 0)
       return undefined;
-    const why = `spec.moveRate is 0: cancelling the reassignment of ${overview.partitions.moving} partitions`;
+    const why = `spec.moveRate is 0: cancelling the reassignment of ${counted(overview.partitions.moving, 'partition')}`;
     return {
       message: why,
       steps: [kafkaStep('cancelMoves', { why, args: overview.place })],
@@ -216,7 +217,9 @@ export const movesPaused: Situation<World> = {
   reason: 'MovesPaused',
   decide: ({ overview }) =>
     overview?.uneven
-      ? paused(`${overview.uneven} partitions need reassignment to brokers with fewer replicas`)
+      ? paused(
+          `${counted(overview.uneven, 'partition needs', 'partitions need')} reassignment to brokers with fewer replicas`,
+        )
       : undefined,
 };
 

@@ -1,5 +1,6 @@
 import {
   correctingDown,
+  counted,
   howToStartEmpty,
   isDown,
   type PodFact,
@@ -72,7 +73,7 @@ export const partitionsLost: Situation<World> = {
   decide({ overview }) {
     if (!overview || overview.partitions.leaderless === 0) return undefined;
     const { leaderless, firstLeaderless } = overview.partitions;
-    const evidence = `${leaderless} partitions have no leader, e.g. ${firstLeaderless}: all their in-sync replicas are lost`;
+    const evidence = `${counted(leaderless, 'partition has', 'partitions have')} no leader, e.g. ${firstLeaderless}: all their in-sync replicas are lost`;
     return {
       message: evidence,
       blocked: {

@@ -14,6 +14,7 @@ import {
   takeConfig,
   unlessReported,
 } from '../../../sdk/internal/engine.ts';
+import { counted } from '../../../sdk/internal/plan.ts';
 import type { Connect, KafkaMember, Voter } from '../client/client.ts';
 import { isCurrent, type OverviewFact } from '../facts.ts';
 import { nextMoves, resizingMoves } from '../reassignment.ts';
@@ -142,7 +143,7 @@ export function kafkaSteps(connect: Connect, passwordsOf: (ip: string) => Passwo
         const moves = nextMoves(await broker.partitions(), members, zones);
         if (moves.length === 0) return nothing('no partition needs reassignment');
         await broker.move(moves, bytesPerSecond);
-        return { outcome: 'done', detail: `${moves.length} partitions` };
+        return { outcome: 'done', detail: `${counted(moves.length, 'partition')}` };
       }),
 
     setReplicationFactor: (
@@ -153,7 +154,7 @@ export function kafkaSteps(connect: Connect, passwordsOf: (ip: string) => Passwo
         const moves = resizingMoves(await broker.partitions(), new Map(factors), members, zones, only);
         if (moves.length === 0) return nothing('no partition can be reassigned now');
         await broker.move(moves, bytesPerSecond);
-        return { outcome: 'done', detail: `${moves.length} partitions` };
+        return { outcome: 'done', detail: `${counted(moves.length, 'partition')}` };
       }),
 
     deleteTopics: ({ deletions, nowMs, ...place }: DeleteTopics, context) =>
@@ -237,5 +238,5 @@ async function whyKept(
 ): Promise<string | undefined> {
   if (voters.some((voter) => voter.number === number)) return 'the member is a voter';
   const has = (await broker.partitions()).filter(({ copies }) => copies.includes(number));
-  return has.length > 0 ? `the member has replicas of ${has.length} partitions` : undefined;
+  return has.length > 0 ? `the member has replicas of ${counted(has.length, 'partition')}` : undefined;
 }

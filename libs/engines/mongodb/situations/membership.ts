@@ -228,7 +228,7 @@ export const leaving: Situation<World> = {
       world,
       departure,
       member,
-      `there are ${members.length} members, and ${template.members} are wanted`,
+      `there are ${members.length} members, and ${counted(template.members, 'is', 'are')} wanted`,
     );
   },
 };

@@ -1,4 +1,4 @@
-import { removeMember, type Situation } from '../../../sdk/internal/plan.ts';
+import { counted, removeMember, type Situation } from '../../../sdk/internal/plan.ts';
 import { departure } from '../departure.ts';
 import type { World } from '../topology.ts';
 
@@ -48,7 +48,7 @@ export const scalingIn: Situation<World> = {
       world,
       departure,
       server,
-      `there are ${servers.length} members, and ${template.members} are wanted`,
+      `there are ${servers.length} members, and ${counted(template.members, 'is', 'are')} wanted`,
     );
   },
 };

@@ -1,4 +1,5 @@
 import {
+  counted,
   isTerminating,
   type PodUpdate,
   pendingUpdateOf,
@@ -36,7 +37,7 @@ export const scalingIn: Situation<World> = {
       world,
       departure,
       server,
-      `there are ${servers.length} members, and ${template.members} are wanted`,
+      `there are ${servers.length} members, and ${counted(template.members, 'is', 'are')} wanted`,
     );
   },
 };

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { Condition, Decided, Step } from '../../../sdk/internal/plan.ts';
+import { type Condition, counted, type Decided, type Step } from '../../../sdk/internal/plan.ts';
 import { memberSlotName, noSlotSync, type SlotSync } from '../slots.ts';
 import { postgresStep } from '../steps/builder.ts';
 import { processOf } from '../steps/plan.ts';
@@ -61,7 +61,7 @@ function slotSteps(world: World): Step[] {
   );
   const names = syncing.map(({ number }) => memberSlotName(number)).sort();
   const isUpToDate = isDeepStrictEqual(physical, names) && isDeepStrictEqual(synchronizedStandbySlots, names);
-  const ofPrimary = `ensuring physical slots for the ${names.length} replicas that sync its logical slots`;
+  const ofPrimary = `ensuring physical slots for the ${counted(names.length, 'replica that syncs', 'replicas that sync')} its logical slots`;
   return [
     ...(isUpToDate ? [] : [postgresStep('keepMemberSlots', stepOn(primary, ofPrimary, { names }))]),
     ...world.replicas

@@ -56,7 +56,10 @@ export const cacheMembersRecorded: RedisSituation = {
     const cacheMembers = pods.map(({ name }) => name).sort();
     if (!isCache(spec) || !notes?.formed || cacheMembersIn(notes).join() === cacheMembers.join())
       return undefined;
-    const why = 'recording the members, in case their pods lose their labels';
+    // In an outage this is the message of Available, so it begins with what has happened.
+    const gone = cacheMembersIn(notes).filter((name) => !cacheMembers.includes(name));
+    const change = gone.length > 0 ? `no pod is left of ${gone.join(', ')}` : 'a member is new';
+    const why = `${change}: recording the members, in case their pods lose their labels`;
     const recorded = { ...notes, cacheMembers };
     return { message: why, steps: [recordState(world, recorded, why)], requeueAfterMs: 100 };
   },

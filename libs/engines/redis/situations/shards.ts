@@ -3,6 +3,7 @@ import {
   type Blocked,
   compareMinors,
   configReloaded,
+  counted,
   isTerminating,
   listed,
   removeMember,
@@ -179,7 +180,7 @@ export const moving: RedisSituation = {
       const message = `waiting for a replica of ${to.name} to connect before migrating slots to it`;
       return { message, about: replicas.map(({ name }) => name), requeueAfterMs: 1000 };
     }
-    const why = `migrating ${countOf(slots)} slots from ${from.name} to ${to.name}: ${ring.shards.length} shards, ${spec.shards} wanted`;
+    const why = `migrating ${counted(countOf(slots), 'slot')} from ${from.name} to ${to.name}: ${counted(ring.shards.length, 'shard')}, ${spec.shards} wanted`;
     return {
       message: why,
       about: [from.name],
@@ -281,7 +282,7 @@ export const scalingOut: RedisSituation = {
     const there = Math.max(pods.length, ring.nodes.length);
     const missing = world.template.members - there;
     if (missing <= 0) return undefined;
-    const why = `${there} nodes, ${world.template.members} wanted`;
+    const why = `${counted(there, 'node')}, ${world.template.members} wanted`;
     return addingMembers(world, 1, undefined, why);
   },
 };

@@ -120,7 +120,7 @@ export const scalingOut: Situation<World> = {
     // Server IDs wrap around (../ids.ts), so the new member must not get the ID of a present member or of a lost voter.
     const taken = [...present, ...voting.voters.map((name) => numberIn(world, name))];
     const next = nextNumber(highestNumber(world), taken);
-    const why = `${pods.length} members, ${template.members} wanted`;
+    const why = `it has ${pods.length} of ${template.members} members`;
     return {
       message: why,
       steps: [...recordNumber(world, next), ...createMember(world, next, present, why)],
@@ -149,7 +149,7 @@ export const leaving: Situation<World> = {
     );
     if (voters.length === voting.voters.length || voters.length === 0) return undefined;
     const removed = voting.voters.filter((name) => !voters.includes(name)).join(', ');
-    const why = `removing ${removed} from the voters: ${template.members} members wanted`;
+    const why = `removing ${removed} from the voters, because spec.members is ${template.members}`;
     return {
       message: why,
       ...(surplus && { about: [surplus.name] }),

@@ -1,5 +1,11 @@
 import { isDeepStrictEqual } from 'node:util';
-import { type Cause, isTerminating, removeMember, type Situation } from '../../../../sdk/internal/plan.ts';
+import {
+  type Cause,
+  counted,
+  isTerminating,
+  removeMember,
+  type Situation,
+} from '../../../../sdk/internal/plan.ts';
 import { minNeeded, type Node } from '../../topology.ts';
 import { departure } from '../departure.ts';
 import {
@@ -128,7 +134,7 @@ export const leaving: Situation<World> = {
       world,
       departure,
       node,
-      `there are ${ring.nodes.length} servers, and ${world.template.members} are wanted`,
+      `there are ${ring.nodes.length} servers, and ${counted(world.template.members, 'is', 'are')} wanted`,
     );
   },
 };
