@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { installFromDebian } from '../support/install.ts';
 import { openStage } from './stage.ts';
 
 // This downloads the servers, which the new network namespace could not.
@@ -9,7 +10,9 @@ await openStage();
 test('servers drop dead clients', {
   skip: process.getuid?.() !== 0 && 'it needs root',
   timeout: 1_200_000,
-}, () => {
+}, async () => {
+  await installFromDebian('nft', 'nftables');
+  await installFromDebian('ip', 'iproute2');
   const { PATH, HOME, LIFE } = process.env;
   const command = [
     process.execPath,
