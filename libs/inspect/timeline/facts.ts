@@ -11,11 +11,19 @@ import type { Reconcile, TimelineEntry } from './timeline.ts';
 
 /** The default output of `quorate events`: one sentence per significant fact. Pure. */
 
-export function factLines(entry: TimelineEntry, paint: Paint): string[] {
+export interface TimedLine {
+  time: string;
+  line: string;
+}
+
+/** A step has the time at which it began. A line without a time of its own has that of the line before it. */
+export function factLines(entry: TimelineEntry, paint: Paint): TimedLine[] {
   const steps = entry.type === 'pass' ? shownSteps(entry) : [];
-  const timeOf = (fact: string): string =>
-    steps.find((step) => stepFact(step, paint) === fact)?.time ?? entry.time;
-  return factsIn(entry, paint).map((fact) => `${paint('dim', clock(timeOf(fact)))}  ${fact}`);
+  let { time } = entry;
+  return factsIn(entry, paint).map((fact) => {
+    time = steps.find((step) => stepFact(step, paint) === fact)?.time ?? time;
+    return { time, line: `${paint('dim', clock(time))}  ${fact}` };
+  });
 }
 
 export const factsIn = (entry: TimelineEntry, paint: Paint): string[] =>

@@ -42,6 +42,11 @@ test('the timeline of a recording matches its snapshot, offline', async (context
   context.assert.fileSnapshot(await printed('events', '-v'), snapshot('events'), asIs);
 });
 
+test('the facts of a timeline are printed in the order of their times', async () => {
+  const times = (await printed('events')).match(/^\d\d:\d\d:\d\d\.\d+/gm) ?? assert.fail('no facts');
+  assert.deepEqual(times, times.toSorted());
+});
+
 test('`why` matches its snapshots', async (context) => {
   context.assert.fileSnapshot(await printed('why', 'pod/db-4'), snapshot('why-pod'), asIs);
   context.assert.fileSnapshot(

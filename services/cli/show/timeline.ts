@@ -3,7 +3,7 @@ import { incidentsOf } from '../../../libs/inspect/incidents/derive.ts';
 import { headlineOf } from '../../../libs/inspect/incidents/report.ts';
 import { pauseText } from '../../../libs/inspect/incidents/words.ts';
 import { type Paint, paintFor } from '../../../libs/inspect/text/paint.ts';
-import { factLines, factsIn } from '../../../libs/inspect/timeline/facts.ts';
+import { factLines, factsIn, type TimedLine } from '../../../libs/inspect/timeline/facts.ts';
 import {
   clock,
   dayLine,
@@ -45,7 +45,9 @@ export function timelineTo(
   let count = 0;
   let lastFacts = '';
   let lastTime: string | undefined;
-  let unmarked: Mark[] | undefined;
+  let unmarked: TimedLine[] | undefined;
+  /** The last reconcile's lines that are not printed yet. Objects change while its steps run. */
+  let ofReconcile: TimedLine[] = [];
   if (since !== undefined && kept !== undefined && kept > since)
     console.error(paint('dim', `The retained history starts at ${kept.toISOString()}.`));
 
@@ -54,14 +56,32 @@ export function timelineTo(
     count++;
     if (form === 'json') return screen.line(jsonLines(entry).join('\n'));
     if (form === 'details' && entry.type === 'pass' && entry.same) return void same.push(entry);
-    const lines = (form === 'details' ? entryLines : factLines)(entry, paint);
+    if (form === 'details') return showDetails(entry);
+    const lines = factLines(entry, paint);
     if (lines.length === 0) return;
     // A step that keeps failing in the same way is printed once. `-v` has every attempt.
     const facts = factsIn(entry, paint).join('\n');
-    if (form === 'facts' && entry.type === 'pass' && facts === lastFacts) return;
+    if (entry.type === 'pass' && facts === lastFacts) return;
     lastFacts = facts;
+    if (entry.type === 'pass') ofReconcile = lines;
+    else for (const { line, time } of lines) print([line], time);
+  };
+
+  const showDetails = (entry: TimelineEntry) => {
+    const lines = entryLines(entry, paint);
+    if (lines.length === 0) return;
     tellSame();
     print(lines, entry.time);
+  };
+
+  /** Prints the last reconcile's lines up to that time, or all of them. */
+  const reconcileUntil = (until?: string) => {
+    const due = ofReconcile.filter(({ time }) => until === undefined || time <= until);
+    ofReconcile = ofReconcile.slice(due.length);
+    for (const { line, time } of due) {
+      markUntil(time);
+      print([line], time);
+    }
   };
 
   const markUntil = (time: string) => {
@@ -88,9 +108,11 @@ export function timelineTo(
       unmarked ??= form === 'facts' ? marksOf(key, entries, paint) : [];
       for (const entry of inOrder(entries))
         for (const reported of timelineOf(entry)) {
+          reconcileUntil(reported.type === 'pass' ? undefined : reported.time);
           markUntil(reported.time);
           show(reported);
         }
+      reconcileUntil();
       screen.region(sameLines(same, paint));
     },
     end() {
@@ -106,18 +128,13 @@ export function timelineTo(
   };
 }
 
-interface Mark {
-  time: string;
-  line: string;
-}
-
 /** A line at the start of each incident, with its cause and its pause. The conditions alone show both too late. */
-const marksOf = (key: string, entries: readonly RecordingEntry[], paint: Paint): Mark[] =>
+const marksOf = (key: string, entries: readonly RecordingEntry[], paint: Paint): TimedLine[] =>
   incidentsOf(key, entries)
-    .incidents.map((incident): Mark => {
+    .incidents.map((incident): TimedLine => {
       const { id, pause, startedAt } = incident;
       const time = [startedAt, pause?.from ?? startedAt].sort()[0] ?? startedAt;
-      const paused = pause ? `; writes paused: ${pauseText(pause)}` : '';
+      const paused = pause ? `; pause of writes: ${pauseText(pause)}` : '';
       const line = `${paint('dim', clock(time))}  ${paint('red', `incident ${id}`)}: ${headlineOf(incident)}${paused}`;
       return { time, line };
     })
