@@ -120,7 +120,7 @@ function conditions(world: World, reason: Reason, decided: Decided): Condition[]
       'Scaling',
       isLocked ? undefined : isScaling,
       [reason, `${counted(voters, 'voting member')}, ${world.template.members} wanted`],
-      ['SizeReached', `no scaling is in progress, ${world.template.members} wanted`],
+      ['SizeReached', `${counted(world.template.members, 'member')} wanted`],
     ),
     condition(
       'Upgrading',

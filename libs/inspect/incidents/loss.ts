@@ -63,5 +63,8 @@ export function lossOf(episode: Episode, cause: IncidentCause, successions: Succ
     (hasLostPrimary || before.members.size < 2)
   )
     return possible(promise);
-  return none(`The other members had every acknowledged write. ${promise}`);
+  // A warning about faults that did not happen would read as a contradiction.
+  return none(
+    `The other members had every acknowledged write.${durable.status === 'True' ? ` ${promise}` : ''}`,
+  );
 }

@@ -131,7 +131,7 @@ export function statusOf(
           reason,
           present === wanted || isMoving ? message : `${counted(present, 'member')}, ${wanted} wanted`,
         ],
-        ['SizeReached', `no scaling in progress, ${counted(wanted, 'member')} wanted`],
+        ['SizeReached', `${counted(wanted, 'member')} wanted`],
       ),
       condition(
         'Upgrading',

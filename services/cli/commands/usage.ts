@@ -80,11 +80,14 @@ async function usage(options: UsageOptions): Promise<void> {
     },
   });
   // Kubernetes names need no CSV quoting.
-  const rows = csv || json ? cellsOf(found, by, 9) : align(cellsOf(found, by, 2));
+  const rows = csv || json ? cellsOf(found, by, 9) : align(cellsOf(found, by, 2).map(withDashes));
   if (json) console.log(JSON.stringify(objectsOf(rows), undefined, 2));
   else for (const cells of rows) console.log(cells.join(csv ? ',' : '  ').trimEnd());
   for (const gap of found.gaps) console.error(gapLine(gap));
 }
+
+/** In so wide a table, a blank cell would hide which value is under which heading. */
+const withDashes = (cells: string[]): string[] => cells.map((cell) => cell || '-');
 
 /** The first column is a name, even if it has only digits. */
 function objectsOf([names = [], ...rows]: string[][]): object[] {

@@ -75,8 +75,8 @@ export function usage({ dir, stack, environment, kube, create, holds }: Fleet): 
       stdout,
       /^from +namespace +cpu_asked_core_hours +cpu_used_core_hours .*\n\S+ +data .*\n\S+ +mail .*\n\S+ +shop /,
     );
-    // Seven amounts, of which the three for actual use are empty, and three gaps. Then the availability.
-    assert.match(stdout, /^\S+ +shop( +\d+\.\d\d){7}( +\d+\.\d+){5}$/m);
+    // Seven amounts, of which the three for actual use are dashes, and three gaps. Then the availability.
+    assert.match(stdout, /^\S+ +shop( +\d+\.\d\d +-){3}( +\d+\.\d\d){4}( +\d+\.\d+){5}$/m);
     assert.match(stderr, /CPU and memory usage was not measured \(metrics-server does not respond/);
     assert.match(stderr, /storage usage was not measured \(.*worker\.exec/);
   });
