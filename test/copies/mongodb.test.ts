@@ -118,6 +118,22 @@ test('a dump restores every type of _id that a clustered collection got meanwhil
   assert.equal(found.match(/ document /g)?.length, 3 * documents.length);
 });
 
+test('the indexes that a time series loses during a dump are not restored', async (t) => {
+  const old = await startSet(t, [newFolder()]);
+  const [db, folder] = [old.client.db('app'), newFolder()];
+  for (const name of ['dropped', 'replaced', 'kept']) {
+    await db.createCollection(name, { timeseries: { timeField: 'at', metaField: 'a' } });
+    await db.createIndex(name, { n: 1 });
+  }
+  const backup = await backupDriver.copy(old.hosts, old.access);
+  await db.collection('kept').dropIndex('n_1');
+  await Promise.all([db.dropCollection('dropped'), db.dropCollection('replaced')]);
+  await db.collection('replaced').insertOne({ n: 1 });
+  await old.client.db('admin').command(majorityNote(120_000));
+  await saveIn(folder, backup);
+  assert.equal(await dumpOf((await restored(t, folder)).client, 'app'), await dumpOf(old.client, 'app'));
+});
+
 /** Runs so many more commands of each seed, each in its own database. */
 function workloadOn({ client }: ReplicaSet, way: string) {
   const randoms = seeds.map((seed) => ({ database: `seed${seed}`, random: createRandom(seed, way) }));

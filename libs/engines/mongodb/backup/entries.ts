@@ -17,14 +17,27 @@ interface Entry {
 export const entryOf = (raw: Buffer): Entry => driver().BSON.deserialize(raw, { raw: true }) as Entry;
 
 /** A dump restores these collections only if they have documents, and the replay of an insert does not create them. */
-const implicit = /^([^.]+)\.(system\.(?:views|users|roles))$/;
+const implicit = /^[^.]+\.(system\.(?:views|users|roles))$/;
+
+const buckets = /^system\.buckets\.(.+)$/s;
+
+/**
+ * mongorestore builds indexes at its end, from a list that the oplog's commands edit. That list has the indexes of a time series
+ * under its own name, but the oplog names its buckets. So it would build dropped indexes, on whatever has that name by then.
+ */
+function timeSeriesIndexDrop(entry: Entry): Document | undefined {
+  const { drop, dropIndexes, index } = commandIn(entry);
+  const [, series] = buckets.exec(String(drop ?? dropIndexes)) ?? [];
+  return series === undefined ? undefined : { dropIndexes: series, index: drop ? '*' : index };
+}
 
 /** What mongorestore must replay before this entry. */
-export function entriesBefore({ ts, op, ns }: Entry): Buffer[] {
-  const [, database, create] = (op === 'i' && implicit.exec(ns)) || [];
-  return create
-    ? [Buffer.from(driver().BSON.serialize({ ts, op: 'c', ns: `${database}.$cmd`, o: { create } }))]
-    : [];
+export function entriesBefore(entry: Entry): Buffer[] {
+  const { ts, op, ns } = entry;
+  const [, create] = (op === 'i' && implicit.exec(ns)) || [];
+  const command = create ? { create } : timeSeriesIndexDrop(entry);
+  if (!command) return [];
+  return [Buffer.from(driver().BSON.serialize({ ts, op: 'c', ns: `${ns.split('.')[0]}.$cmd`, o: command }))];
 }
 
 export const isOfAccounts = ({ ns }: Entry): boolean => ns.startsWith('admin.system.');
