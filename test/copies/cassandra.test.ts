@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { globSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
@@ -12,11 +12,15 @@ import { configText } from '../../libs/engines/cassandra/config.ts';
 import { contentsDriver } from '../../libs/engines/cassandra/contents.ts';
 import { downloads } from '../../libs/engines/cassandra/local-programs.ts';
 import { ports } from '../../libs/engines/cassandra/pod/start.ts';
+import { installDebianPackages } from '../support/install.ts';
 import { loopbackHosts, scriptedMember } from '../support/start-script.ts';
 import { until } from '../support/wait.ts';
 import { adopted, assertAdoptions, refusalOf } from './adoption.ts';
 import { assertEqual, assertNoticed, differences, inMemory, numbers, routedTo } from './copying.ts';
 import { installIn } from './programs.ts';
+
+if (spawnSync('/usr/bin/python3', ['-c', 'import cassandra']).status !== 0)
+  await installDebianPackages(['python3-cassandra']);
 
 const judge = `import sys
 from cassandra.auth import PlainTextAuthProvider
