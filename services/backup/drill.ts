@@ -3,6 +3,7 @@ import type { DrillQuery } from '../../libs/members/backup/job.ts';
 import { listed } from '../../libs/members/contents/differences.ts';
 import { checkKnown, type Known } from '../../libs/members/contents/known.ts';
 import type { Contents } from '../../libs/reconciler/contents.ts';
+import { counted } from '../../libs/reconciler/counted.ts';
 
 /** Checks the cluster that a drill has restored. Returns what was checked, or throws COPY_DIFFERS. */
 export async function checkRestored(
@@ -23,9 +24,11 @@ export async function checkRestored(
   }
   return [
     known
-      ? `${Object.keys(known.inventory.objects).length} objects and ${equal} ranges equal the source's`
+      ? `${counted(Object.keys(known.inventory.objects).length, 'object')} and ${counted(equal, 'range')} equal the source's`
       : 'not compared: the contents, of which this backup has no checksums',
-    ...(queries.length > 0 ? [`${queries.length} of ${queries.length} queries are true`] : []),
+    ...(queries.length > 0
+      ? [`${queries.length} of ${counted(queries.length, 'query is', 'queries are')} true`]
+      : []),
     ...(unknown.length > 0 ? [`not wholly compared: ${listed(unknown, 400)}`] : []),
   ].join('; ');
 }

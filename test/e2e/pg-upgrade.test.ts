@@ -84,7 +84,7 @@ describe('pg_upgrade', { concurrency: 1 }, () => {
     await shop.patch({
       backup: { drill: 'daily', drillQueries: [{ query: 'SELECT count(*) = 101 FROM orders' }] },
     });
-    await says('RestoreProven', /PITR to .* ranges equal the source's.*1 of 1 queries/);
+    await says('RestoreProven', /PITR to .* ranges? equal the source's.*1 of 1 query/);
     await writer.stop();
   });
 
