@@ -51,6 +51,9 @@ run_tests() {
   esac
   [ -z "${IMAGES:-}" ] || images=(--only "$IMAGES")
   node test/images/main.ts "${images[@]}" "${nodes[@]}"
+  # Each node keeps every image twice, as blobs and unpacked. Without links, the images of the release tests would take over 50 GiB.
+  # No pod runs yet, so no linked file is written again.
+  find "$KUBE_CACHE" -maxdepth 3 '(' -name blobs -o -name snapshots ')' -exec hardlink --quiet --respect-name --minimum-size 64K {} +
   took 'images'
   if [ ${#options[@]} -gt 0 ]; then
     node test/e2e/main.ts "${options[@]}" || status=$?
