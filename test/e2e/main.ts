@@ -80,7 +80,7 @@ const alone: Record<'sandbox' | 'real', string[]> = {
 const last = ['console', 'sizes'];
 
 /** In parallel, these starve their members on two cores. */
-const heavy = ['smoke', 'pages', 'kafka', 'cassandra', 'mongodb-physical'];
+const heavy = ['smoke', 'pages', 'storage', 'kafka', 'cassandra', 'mongodb-physical'];
 
 const isLong = (file: string): boolean => nameOf(file) === 'pages';
 
