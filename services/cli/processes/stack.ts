@@ -108,7 +108,6 @@ export async function startStack(options: StackOptions): Promise<Stack> {
 
   async function startNats(): Promise<string> {
     if (given.natsUrl !== undefined) return given.natsUrl;
-    await assertNatsHasSpace(folder.dir, environment);
     const place = {
       program: need(programs, 'natsServer'),
       dir: folder.nats,
@@ -148,6 +147,7 @@ export async function startStack(options: StackOptions): Promise<Stack> {
   }
 
   async function startAll(): Promise<Omit<Stack, 'stop'>> {
+    if (given.natsUrl === undefined) await assertNatsHasSpace(folder.dir, environment);
     const [natsUrl, redisUrl, kubeconfigPath] = await Promise.all([startNats(), startRedis(), startKube()]);
     signal?.throwIfAborted();
     const reach = { NATS_URL: natsUrl, REDIS_URL: redisUrl, KUBECONFIG: kubeconfigPath };
