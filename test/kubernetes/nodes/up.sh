@@ -67,7 +67,8 @@ fi
 for n in $NODE_NUMBERS; do ip route replace "$(subnet "$n")" via "$(node_ip "$n")"; done
 
 openssl genrsa -out sa.key 2048 2>/dev/null; openssl rsa -in sa.key -pubout -out sa.pub 2>/dev/null
-openssl req -x509 -newkey rsa:2048 -nodes -keyout ca.key -out ca.crt -days 365 -subj /CN=kube-ca 2>/dev/null
+# Since 3.13, Python refuses a CA without a key usage.
+openssl req -x509 -newkey rsa:2048 -nodes -keyout ca.key -out ca.crt -days 365 -subj /CN=kube-ca -addext keyUsage=critical,keyCertSign 2>/dev/null
 openssl req -newkey rsa:2048 -nodes -keyout api.key -out api.csr -subj /CN=kube-apiserver 2>/dev/null
 openssl x509 -req -in api.csr -CA ca.crt -CAkey ca.key -CAcreateserial -out api.crt -days 365 2>/dev/null \
   -extfile <(echo "subjectAltName=IP:$CONTROL_IP,IP:${SERVICE_CIDR%0/*}1,DNS:kubernetes,DNS:kubernetes.default,DNS:kubernetes.default.svc")
@@ -148,6 +149,8 @@ done
 for pid in "${booting[@]}"; do wait "$pid"; done
 "$here/image.sh" --pause >/dev/null
 kubectl wait --for=condition=Ready node --all --timeout=120s >/dev/null
+# Without enforcement all traffic passes, and few tests would notice.
+timeout 60 sh -c 'until [ -e policies.ready ]; do sleep 0.2; done' || fail "NetworkPolicies are not enforced: $(tail -n 1 policies.log)"
 # This machine reaches services as a node does.
 [ -n "${KUBE_SECOND:-}" ] || spawn proxy "$KUBE_BIN/kube-proxy" --kubeconfig=kubeconfig --hostname-override=node1 --proxy-mode=nftables --conntrack-max-per-core=0 \
   --cluster-cidr=$CLUSTER_CIDR --metrics-bind-address=127.0.0.1:21249 --healthz-bind-address=127.0.0.1:21256
