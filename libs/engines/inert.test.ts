@@ -86,6 +86,32 @@ test('no member starts while the NetworkPolicy is refused', async (t) => {
   await cluster.rest();
 });
 
+test('both NetworkPolicies are also owned by each pod, so that they outlive a deleted cluster', async () => {
+  const cluster = applied('postgres', { networkPolicy: {} });
+  await cluster.annotate('inert', all);
+  const owners = () =>
+    policies(cluster).map(({ metadata }) =>
+      metadata.ownerReferences
+        ?.slice(1)
+        .map(({ uid }) => uid)
+        .sort(),
+    );
+  const assertPodsOwn = () => assert.deepEqual(owners(), Array(2).fill(cluster.uids().sort()));
+  await cluster.rest();
+  assertPodsOwn();
+
+  await cluster.edit({ pod: { nodeSelector: { disk: 'fast' } } });
+  const before = owners();
+  await cluster.rest();
+  assert.notDeepEqual(owners(), before);
+  assertPodsOwn();
+
+  // A new cluster of the same name takes over what the garbage collector has left.
+  for (const { metadata } of policies(cluster)) metadata.ownerReferences?.shift();
+  await cluster.rest();
+  assertPodsOwn();
+});
+
 test("the source's shared volumes are read-only", async () => {
   const volumes = [
     { name: 'exports', persistentVolumeClaim: { claimName: 'exports' } },

@@ -276,6 +276,39 @@ const scenarios: Record<string, (t: TestContext, copies: ReturnType<typeof copie
   },
 };
 
+const [, ofEtcd] = chosenLifecycles().find(([name]) => name === 'etcd') ?? [];
+
+if (ofEtcd)
+  test('the NetworkPolicies of a deleted cluster stay until its last pod is gone', async () => {
+    const copy = watchedCluster(seen, 'deleted', inGate(ofEtcd));
+    await stage.apply({
+      ...{ apiVersion: 'quorate.io/v1alpha1', kind: 'EtcdCluster' },
+      metadata: { name: copy.name, annotations: { 'quorate.io/inert': 'egress' } },
+      spec: { ...copy.lifecycle.spec, members: 1, networkPolicy: {} },
+    });
+    await copy.settles(1);
+    const pod = `pod/${copy.pods()[0]?.metadata.name}`;
+    const owners = async () => {
+      const policies = await Promise.all(
+        [copy.name, `${copy.name}.inert`].map((name) => stage.get('networkpolicy', name)),
+      );
+      return policies
+        .map((policy) => policy?.metadata.ownerReferences?.map(({ kind }) => kind).join() ?? 'gone')
+        .join(' ');
+    };
+    const ownersAre = (each: string) =>
+      copy.until(`the policies are ${each}`, async () => (await owners()) === `${each} ${each}`);
+    const setFinalizers = (finalizers: string[]) =>
+      stage.kubectl('patch', pod, '--type=merge', '--patch', JSON.stringify({ metadata: { finalizers } }));
+    await ownersAre('EtcdCluster,Pod');
+
+    await setFinalizers(['example.com/slow-to-stop']);
+    await stage.kubectl('delete', copy.kind, copy.name);
+    await ownersAre('Pod');
+    await setFinalizers([]);
+    await ownersAre('gone');
+  });
+
 describe('a copy does not act for its source', { concurrency: 2, timeout: 3_600_000 }, () => {
   for (const [name, lifecycle] of chosenLifecycles()) {
     const scenario = scenarios[name];

@@ -116,6 +116,8 @@ export type Reachability = 'Reachable' | 'Unreachable';
 export interface NetworkPolicyFact {
   uid?: string;
   ownerUid: string | null;
+  /** The pods that also own the policy. Absent in the records of earlier releases. */
+  ownerPodUids?: string[];
   madeFor: string | null;
   spec: unknown;
 }

@@ -1,7 +1,7 @@
-import { type KubeObject, labels } from '../../kube/object.ts';
+import { type KubeObject, labels, type OwnerReference } from '../../kube/object.ts';
 import type { Step } from '../../reconciler/contract.ts';
 import { digest } from '../../reconciler/digest.ts';
-import type { NetworkPolicyFact } from '../facts/facts.ts';
+import type { NetworkPolicyFact, PodFact } from '../facts/facts.ts';
 import { egressPolicy, egressPolicyName, isIsolated } from '../inert/egress.ts';
 import { metricsPortOf } from '../monitoring/source.ts';
 import { isAsAsked, madeForAnnotation } from '../objects/made-with.ts';
@@ -15,7 +15,7 @@ import type { World } from '../world.ts';
 /**
  * Applies and deletes a cluster's two NetworkPolicies. The one for `spec.networkPolicy` restricts ingress: members, Quorate and its
  * job pods reach all ports, and clients only the client ports. The other restricts the egress of an inert copy (inert/egress.ts).
- * Pure.
+ * Both policies outlive the members' pods. Pure.
  */
 
 const tcp = (ports: (number | string)[]): object[] =>
@@ -29,7 +29,7 @@ const ambient = {
   })),
 };
 
-function networkPolicy(world: World, asked: NonNullable<SharedSpec['networkPolicy']>): KubeObject {
+function ingressPolicy(world: World, asked: NonNullable<SharedSpec['networkPolicy']>): object {
   const { rules, cluster, template, facts } = world;
   const { clients, istioAmbient, ingress = [] } = asked;
   const members = { matchLabels: selector(rules, cluster) };
@@ -54,7 +54,7 @@ function networkPolicy(world: World, asked: NonNullable<SharedSpec['networkPolic
   const extra = rules.extraEndpoints?.ingress(world) ?? [];
   const metricsPort = metricsPortOf(rules, template);
   const { scrapers } = template.monitoring ?? {};
-  const spec = {
+  return {
     // The policy also covers the cluster's connection poolers, which would otherwise be a way around `clients`.
     podSelector: {
       matchLabels: { [labels.cluster]: cluster.name },
@@ -70,25 +70,47 @@ function networkPolicy(world: World, asked: NonNullable<SharedSpec['networkPolic
       ...ingress,
     ],
   };
-  return policyOf(world, cluster.name, spec);
 }
 
-function policyOf({ rules, cluster }: World, name: string, spec: object): KubeObject {
-  return {
+/**
+ * The pods own the policy together with the cluster. When the cluster is deleted, the garbage collector would otherwise delete the
+ * policy at once, while the databases still run. Records of earlier releases have no `ownerPodUids`, and replay without pods.
+ */
+const owningPods = ({ pods }: World, present: NetworkPolicyFact | null): PodFact[] =>
+  present?.ownerPodUids ? pods.toSorted((one, other) => one.name.localeCompare(other.name)) : [];
+
+interface PolicyChange {
+  object: KubeObject;
+  why: string;
+}
+
+/** The policy to apply, unless `present` is as wanted. `purpose` says what the policy is for. */
+function policyChange(
+  world: World,
+  present: NetworkPolicyFact | null,
+  { name, spec, purpose }: { name: string; spec: object; purpose: string },
+): PolicyChange | undefined {
+  const { rules, cluster } = world;
+  const pods = owningPods(world, present);
+  const newPods = pods.filter(({ uid, deleting }) => !deleting && !present?.ownerPodUids?.includes(uid));
+  const isCurrent =
+    present?.ownerUid === cluster.uid && present.madeFor === digest(spec) && isAsAsked(present.spec, spec);
+  if (isCurrent && newPods.length === 0) return undefined;
+  const own = metadata(rules, cluster, name);
+  const owners = pods.map(({ name, uid }): OwnerReference => ({ apiVersion: 'v1', kind: 'Pod', name, uid }));
+  const object = {
     apiVersion: 'networking.k8s.io/v1',
     kind: 'NetworkPolicy',
     metadata: {
-      ...metadata(rules, cluster, name),
+      ...own,
+      ownerReferences: [...own.ownerReferences, ...owners],
       annotations: { [madeForAnnotation]: digest(spec) },
     },
     spec,
   };
+  const stays = `must stay in force for as long as ${newPods.map((pod) => pod.name).join(' or ')} runs`;
+  return { object, why: `NetworkPolicy ${name}: ${isCurrent ? stays : purpose}` };
 }
-
-const isCurrent = ({ cluster }: World, present: NetworkPolicyFact | null, object: KubeObject): boolean =>
-  present?.ownerUid === cluster.uid &&
-  present.madeFor === object.metadata.annotations?.[madeForAnnotation] &&
-  isAsAsked(present.spec, object['spec']);
 
 /** Applies the policy if it is missing or differs, and deletes it once the spec has none. No other step waits for that. */
 export function ensureNetworkPolicy(world: World): Step[] {
@@ -108,11 +130,14 @@ export function ensureNetworkPolicy(world: World): Step[] {
       }),
     ];
   }
-  const object = networkPolicy(world, shared.networkPolicy);
-  if (isCurrent(world, present, object)) return [];
-  const args: ApplyNetworkPolicy = { uid, object };
-  const why = `NetworkPolicy ${name}: restricts the peer and admin ports to the members and Quorate`;
-  return [sharedStep('applyNetworkPolicy', { ...step, why, args })];
+  const change = policyChange(world, present, {
+    name,
+    spec: ingressPolicy(world, shared.networkPolicy),
+    purpose: 'restricts the peer and admin ports to the members and Quorate',
+  });
+  if (!change) return [];
+  const args: ApplyNetworkPolicy = { uid, object: change.object };
+  return [sharedStep('applyNetworkPolicy', { ...step, why: change.why, args })];
 }
 
 /**
@@ -130,9 +155,13 @@ export function ensureEgressPolicy(world: World, isRequired: boolean): Step[] {
     const args = { type, name, uid: present.uid } as const;
     return [sharedStep('deleteEgressPolicy', { subject: name, why, args, independent: true })];
   }
-  const object = policyOf(world, name, egressPolicy(selector(rules, cluster)));
-  if (isCurrent(world, present, object)) return [];
-  const why = `NetworkPolicy ${name}: the members of this copy reach only each other`;
+  const change = policyChange(world, present, {
+    name,
+    spec: egressPolicy(selector(rules, cluster)),
+    purpose: 'the members of this copy reach only each other',
+  });
+  if (!change) return [];
+  const { object, why } = change;
   const step = sharedStep('applyEgressPolicy', { subject: name, why, args: { type, object } });
   return [isRequired ? step : { ...step, independent: true }];
 }

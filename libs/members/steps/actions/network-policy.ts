@@ -35,9 +35,14 @@ const readPolicy = (
   answer(async () => {
     const policy = await kube.get(resourceTypes.networkPolicy, key.namespace, name, signal);
     if (!policy) return null;
-    const { uid = '', annotations } = policy.metadata;
-    const madeFor = annotations?.[madeForAnnotation] ?? null;
-    return { uid, ownerUid: controllerOf(policy)?.uid ?? null, madeFor, spec: policy['spec'] };
+    const { uid = '', annotations, ownerReferences = [] } = policy.metadata;
+    return {
+      uid,
+      ownerUid: controllerOf(policy)?.uid ?? null,
+      ownerPodUids: ownerReferences.filter(({ kind }) => kind === 'Pod').map((owner) => owner.uid),
+      madeFor: annotations?.[madeForAnnotation] ?? null,
+      spec: policy['spec'],
+    };
   });
 
 export interface DeleteNetworkPolicy {

@@ -46,7 +46,8 @@ export interface SetLabels {
 export async function applyObject({ type, object }: ApplyObject, context: ActContext): Promise<StepOutcome> {
   const { name } = object.metadata;
   const present = await context.kube.get(resourceTypes[type], context.key.namespace, name, context.signal);
-  if (present && !hasSameOwner(present, object)) throw nameTaken(type, name);
+  if (present && !hasSameOwner(present, object) && !isLeftToPods(present, object))
+    throw nameTaken(type, name);
   const { kube, signal, key } = context;
   if (!present || type !== 'service') return done(await kube.apply(resourceTypes[type], object, signal));
   return done(
@@ -117,6 +118,16 @@ const done = ({ kind, metadata: { name, uid = '' } }: KubeObject): StepOutcome =
 
 const hasSameOwner = (present: KubeObject, wanted: KubeObject): boolean =>
   controllerOf(present)?.uid === controllerOf(wanted)?.uid;
+
+/** The NetworkPolicy of a deleted cluster with the same name, which stays until that cluster's pods are gone. */
+function isLeftToPods({ metadata }: KubeObject, wanted: KubeObject): boolean {
+  const { ownerReferences: owners = [] } = metadata;
+  return (
+    owners.length > 0 &&
+    owners.every(({ kind }) => kind === 'Pod') &&
+    [labels.engine, labels.cluster].every((key) => metadata.labels?.[key] === wanted.metadata.labels?.[key])
+  );
+}
 
 export const nameTaken = (type: string, name: string): QuorateError =>
   new QuorateError('NAME_TAKEN', `${kindName(type)} ${name} exists and does not belong to this cluster`, {
