@@ -1,4 +1,5 @@
 import type { Step } from '../../reconciler/contract.ts';
+import { counted } from '../../reconciler/counted.ts';
 import { whyLeaving, whySwitchOver } from '../facts/nodes.ts';
 import type { Operation } from '../operation.ts';
 import { lossBy, type PodUpdate, pendingUpdateOf, resizing, updatePod } from '../rollout/update.ts';
@@ -211,3 +212,7 @@ export function departureOperation<Where extends World, Member extends Participa
     whyNoSwitchover: (world) => (switchover.decide(world) ? undefined : leadership?.whyNoSwitchover?.(world)),
   };
 }
+
+/** Why a scale-in removes a member. `noun` is the engine's word for one. */
+export const whySurplus = ({ template }: World, present: number, noun = 'member'): string =>
+  `there are ${counted(present, noun)}, and ${counted(template.members, 'is', 'are')} wanted`;

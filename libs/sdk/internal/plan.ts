@@ -62,6 +62,7 @@ export {
   switchOver,
   switchoverBy,
   updateMember,
+  whySurplus,
 } from '../../members/departure/procedure.ts';
 export { failoverSteps, followRole, switchoverSteps } from '../../members/departure/services.ts';
 export { isBeforeChange, isFinished, isStartingUp, type ServiceFact } from '../../members/facts/facts.ts';

@@ -1,12 +1,12 @@
 import {
   type Blocked,
-  counted,
   createMember,
   deletePod,
   deletePvc,
   isKept,
   podFinished,
   recordNumber,
+  whySurplus,
 } from '../../../sdk/internal/plan.ts';
 import { removal } from '../departure.ts';
 import { isBeyondCorrection, losesPvc, maxVoters } from '../pending-updates.ts';
@@ -64,8 +64,8 @@ function startOf(world: QuorateWorld, member: Member): Start {
 
 const crashesWithoutPvc = 'it crashes with an outdated spec, and has no PVC';
 
-const whySurplus = ({ membership, template }: QuorateWorld): string =>
-  `there are ${membership.voters.length} voting members and ${counted(template.members, 'is', 'are')} wanted`;
+const whyTooMany = (world: QuorateWorld): string =>
+  whySurplus(world, world.membership.voters.length, 'voting member');
 
 /** A learner is the one membership change in flight. It is promoted or removed before any other change. */
 const learner: MemberSituation = {
@@ -75,7 +75,7 @@ const learner: MemberSituation = {
     const member = membership.learners[0];
     if (!member) return undefined;
     // `maxVoters` is the desired size, plus one during a replacement.
-    if (membership.voters.length >= maxVoters(world)) return removal(world, member, whySurplus(world));
+    if (membership.voters.length >= maxVoters(world)) return removal(world, member, whyTooMany(world));
     const blocksRepair = !member.healthy && membership.voters.some((voter) => !hasData(voter));
     if (blocksRepair)
       return removal(world, member, 'it does not respond, and a lost member must be replaced first');
@@ -124,7 +124,7 @@ const memberStarting: MemberSituation = {
     const blocksRepair = membership.voters.some((voter) => !hasData(voter));
     if ((surplus || blocksRepair) && mayRemove(membership, member)) {
       const why = surplus
-        ? whySurplus(world)
+        ? whyTooMany(world)
         : 'it has not started, and a lost member must be replaced first';
       return removal(world, member, why);
     }

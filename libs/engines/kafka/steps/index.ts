@@ -143,7 +143,7 @@ export function kafkaSteps(connect: Connect, passwordsOf: (ip: string) => Passwo
         const moves = nextMoves(await broker.partitions(), members, zones);
         if (moves.length === 0) return nothing('no partition needs reassignment');
         await broker.move(moves, bytesPerSecond);
-        return { outcome: 'done', detail: `${counted(moves.length, 'partition')}` };
+        return { outcome: 'done', detail: counted(moves.length, 'partition') };
       }),
 
     setReplicationFactor: (
@@ -154,7 +154,7 @@ export function kafkaSteps(connect: Connect, passwordsOf: (ip: string) => Passwo
         const moves = resizingMoves(await broker.partitions(), new Map(factors), members, zones, only);
         if (moves.length === 0) return nothing('no partition can be reassigned now');
         await broker.move(moves, bytesPerSecond);
-        return { outcome: 'done', detail: `${counted(moves.length, 'partition')}` };
+        return { outcome: 'done', detail: counted(moves.length, 'partition') };
       }),
 
     deleteTopics: ({ deletions, nowMs, ...place }: DeleteTopics, context) =>

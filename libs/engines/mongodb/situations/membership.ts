@@ -12,6 +12,7 @@ import {
   roleCommands,
   type Situation,
   votersRecordedBy,
+  whySurplus,
 } from '../../../sdk/internal/plan.ts';
 import { departure } from '../departure.ts';
 import { maxVoters } from '../facts.ts';
@@ -224,12 +225,7 @@ export const leaving: Situation<World> = {
     const isAnotherUnavailable = unavailableIn(world).some((name) => name !== member.name);
     const isAnotherTerminating = pods.some((pod) => pod !== member.pod && pod.deleting);
     if (isAnotherUnavailable || isAnotherTerminating) return undefined;
-    return removeMember(
-      world,
-      departure,
-      member,
-      `there are ${members.length} members, and ${counted(template.members, 'is', 'are')} wanted`,
-    );
+    return removeMember(world, departure, member, whySurplus(world, members.length));
   },
 };
 

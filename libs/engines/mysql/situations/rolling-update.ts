@@ -1,4 +1,4 @@
-import { counted, removeMember, type Situation } from '../../../sdk/internal/plan.ts';
+import { removeMember, type Situation, whySurplus } from '../../../sdk/internal/plan.ts';
 import { departure } from '../departure.ts';
 import type { World } from '../topology.ts';
 
@@ -44,12 +44,7 @@ export const scalingIn: Situation<World> = {
       ({ report, pod }) => pod.ready && report.group.every(({ isOnline }) => isOnline),
     );
     if (isIn(server) && !isGroupHealthy) return undefined;
-    return removeMember(
-      world,
-      departure,
-      server,
-      `there are ${servers.length} members, and ${counted(template.members, 'is', 'are')} wanted`,
-    );
+    return removeMember(world, departure, server, whySurplus(world, servers.length));
   },
 };
 

@@ -1,10 +1,10 @@
 import {
-  counted,
   isTerminating,
   type PodUpdate,
   pendingUpdateOf,
   removeMember,
   type Situation,
+  whySurplus,
 } from '../../../sdk/internal/plan.ts';
 import { departure } from '../departure.ts';
 import { isRunningPrimary, type Server, syncedSlots, type World } from '../topology.ts';
@@ -33,11 +33,6 @@ export const scalingIn: Situation<World> = {
     if (!server || servers.length <= template.members || !isRunningPrimary(primary)) return undefined;
     // Only one member leaves at a time.
     if (pods.some((pod) => pod !== server.pod && isTerminating(pod))) return undefined;
-    return removeMember(
-      world,
-      departure,
-      server,
-      `there are ${servers.length} members, and ${counted(template.members, 'is', 'are')} wanted`,
-    );
+    return removeMember(world, departure, server, whySurplus(world, servers.length));
   },
 };

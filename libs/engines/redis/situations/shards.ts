@@ -7,6 +7,7 @@ import {
   isTerminating,
   listed,
   removeMember,
+  whySurplus,
 } from '../../../sdk/internal/plan.ts';
 import { departure } from '../departure.ts';
 import { countOf, hasSlot, shortId, slotCount } from '../facts.ts';
@@ -265,12 +266,7 @@ export const leaving: RedisSituation = {
     if (!node || migrationIn(ring)) return undefined;
     // Only one member leaves at a time.
     if (world.pods.some((pod) => pod !== node.pod && isTerminating(pod))) return undefined;
-    return removeMember(
-      world,
-      departure,
-      node,
-      `there are ${ring.nodes.length} nodes, and ${world.template.members} are wanted`,
-    );
+    return removeMember(world, departure, node, whySurplus(world, ring.nodes.length, 'node'));
   },
 };
 

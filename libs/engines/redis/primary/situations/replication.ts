@@ -1,10 +1,10 @@
 import { isDeepStrictEqual } from 'node:util';
 import {
   type Cause,
-  counted,
   isTerminating,
   removeMember,
   type Situation,
+  whySurplus,
 } from '../../../../sdk/internal/plan.ts';
 import { minNeeded, type Node } from '../../topology.ts';
 import { departure } from '../departure.ts';
@@ -130,11 +130,6 @@ export const leaving: Situation<World> = {
     if (!node || ring.nodes.length <= world.template.members) return undefined;
     // Only one member leaves at a time.
     if (pods.some((pod) => pod !== node.pod && isTerminating(pod))) return undefined;
-    return removeMember(
-      world,
-      departure,
-      node,
-      `there are ${ring.nodes.length} servers, and ${counted(world.template.members, 'is', 'are')} wanted`,
-    );
+    return removeMember(world, departure, node, whySurplus(world, ring.nodes.length, 'server'));
   },
 };
