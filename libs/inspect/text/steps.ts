@@ -17,6 +17,7 @@ export type MarkedStep = StepRecord & StepMarks;
 /** The results of a reconcile's steps, with the marks that only its plan can give them. */
 export function markedSteps({ plan, steps }: Decision): MarkedStep[] {
   const bookkeeping = plan?.steps.filter(({ isBookkeeping }) => isBookkeeping) ?? [];
+  // Inferred from the reason and not declared in the plan, so that the records of earlier releases get the mark too.
   const failure = plan && /(Failed|Refused)$/.test(plan.reason) ? plan.message : undefined;
   return steps.map((record) => ({
     ...record,
@@ -41,7 +42,17 @@ type Result = Pick<MarkedStep, 'outcome' | 'recordsFailure'>;
 export const shownOutcome = ({ outcome, recordsFailure }: Result): StepRecord['outcome'] =>
   outcome === 'done' && recordsFailure ? 'failed' : outcome;
 
+export const stepColour = (step: Result): Colour => symbols[shownOutcome(step)][0];
+
 export const stepSymbol = (step: Result, paint: Paint): string => paint(...symbols[shownOutcome(step)]);
+
+/** `text` between the step's symbol and what the step has reported. */
+export function stepWords(step: Result & Pick<StepRecord, 'detail'>, text: string, paint: Paint): string {
+  const { outcome, detail } = step;
+  const line = `${stepSymbol(step, paint)} ${text}`;
+  if (outcome === 'done') return detail ? `${line} (${detail})` : line;
+  return `${line}; ${outcome === 'moved' ? 'precondition failed' : outcome}${detail ? `: ${detail}` : ''}`;
+}
 
 /** With the time at which each began. They run one after the other once the plan is made, and a record has their durations. */
 export function timedSteps(decision: Decision): (MarkedStep & { atMs: number })[] {

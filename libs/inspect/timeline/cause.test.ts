@@ -3,7 +3,10 @@ import { test } from 'node:test';
 import { type Decision, readDecision, type StepRecord } from '../../reconciler/decision.ts';
 import type { RecordingEntry } from '../../reconciler/recording.ts';
 import { plain } from '../text/paint.ts';
+import { causeOf } from './cause.ts';
 import { historyOf } from './history.ts';
+import { entryLines } from './lines.ts';
+import { createTimeline } from './timeline.ts';
 import { answerLines } from './tree.ts';
 import { deduplicated, whyCondition, whyObject } from './why.ts';
 
@@ -261,4 +264,27 @@ test('a condition is explained by the first reconcile that set it', () => {
     '   ├─ because Reason: one is gone',
   ]);
   assert.match(reported.at(-1) ?? '', /triggered by: pod\/db-1 was deleted at 2026-01-01 00:00:04/);
+});
+
+test('the step that records a refused request is red, in the timeline and in why', () => {
+  const [step, why] = ['recordNotes', 'promotion refused: the source takes writes'];
+  const record = reconcile(1, {
+    message: why,
+    plan: { reason: 'PromotionFailed', message: why, steps: [{ step, why, args: {} }] },
+    steps: [{ step, why, outcome: 'done', durationMs: 1 }],
+  });
+  const history = historyOf('db', [record]);
+  const causes = history.decisions.map((decision) => causeOf(history, decision));
+  const answer = { parts: [{ what: 'the refusal', time: at(1), causes }] } as Parameters<
+    typeof answerLines
+  >[0];
+  const paint = (colour: string, text: string) => `<${colour}>${text}`;
+  for (const lines of [
+    createTimeline()(record).flatMap((entry) => entryLines(entry, paint)),
+    answerLines(answer, paint),
+    answerLines(answer, paint, true),
+  ]) {
+    assert.match(lines.join('\n'), /<red>(✘|recordNotes)/);
+    assert.doesNotMatch(lines.join('\n'), /<green>/);
+  }
 });

@@ -1,9 +1,9 @@
 import { judgeCondition } from '../fleet/conditions.ts';
 import type { Paint } from '../text/paint.ts';
-import { stepSentence } from '../text/steps.ts';
+import { stepSentence, stepWords } from '../text/steps.ts';
 import { verdictColours } from '../text/table.ts';
 import { type Difference, isFields, noAnswer, unanswered } from './differences.ts';
-import { clock, stepWords } from './lines.ts';
+import { clock } from './lines.ts';
 import { type Change, pluralOf } from './objects.ts';
 import { bareName } from './subjects.ts';
 import { cut, evidenceBeyond, fold, isInSteps, shown } from './text.ts';

@@ -1,5 +1,5 @@
 import type { Colour, Paint } from '../text/paint.ts';
-import { type MarkedStep, stepSymbol } from '../text/steps.ts';
+import { stepWords } from '../text/steps.ts';
 import type { Change } from './objects.ts';
 import { observations } from './observations.ts';
 import { fold, isInSteps, phrase } from './text.ts';
@@ -78,6 +78,7 @@ function reconcileLines(pass: Reconcile, paint: Paint): string[] {
 
 function colourOf({ error, blocked, steps }: Reconcile): Colour {
   if (error || blocked) return 'red';
+  if (steps.some(({ recordsFailure }) => recordsFailure)) return 'red';
   return steps.some(({ outcome }) => outcome === 'done') ? 'green' : 'yellow';
 }
 
@@ -108,17 +109,6 @@ function triggerText({ wokenBy }: Reconcile): string {
     sorted.map(({ text }) => text),
     3,
   ).join('; ');
-}
-
-export function stepWords(
-  step: Pick<MarkedStep, 'outcome' | 'detail' | 'recordsFailure'>,
-  text: string,
-  paint: Paint,
-): string {
-  const { outcome, detail } = step;
-  const reported =
-    outcome === 'done' ? detail && ` (${detail})` : `; ${outcome}${detail ? `: ${detail}` : ''}`;
-  return `${stepSymbol(step, paint)} ${text}${reported ?? ''}`;
 }
 
 /** Collapses consecutive reconciles that changed nothing. */

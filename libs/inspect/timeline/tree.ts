@@ -1,5 +1,5 @@
 import type { Paint } from '../text/paint.ts';
-import { stepSentence, stepSymbol } from '../text/steps.ts';
+import { stepColour, stepSentence, stepSymbol } from '../text/steps.ts';
 import type { Cause, ReconcileCause } from './cause.ts';
 import { changeColour, shortId } from './lines.ts';
 import { observations, presence } from './observations.ts';
@@ -66,7 +66,7 @@ function reconcileBranch(cause: ReconcileCause, paint: Paint, isVerbose: boolean
   const shown = steps.filter(({ isBookkeeping }) => isVerbose || !isBookkeeping);
   const done = shown.map((each) =>
     isVerbose
-      ? `did ${paint('green', each.step)}: ${each.why}`
+      ? `did ${paint(stepColour({ ...each, outcome: 'done' }), each.step)}: ${each.why}`
       : `${stepSymbol({ ...each, outcome: 'done' }, paint)} ${stepSentence(each)}`,
   );
   const between =

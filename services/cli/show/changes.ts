@@ -1,7 +1,7 @@
 import type { ClusterView } from '../../../libs/inspect/fleet/cluster.ts';
 import type { JudgedCondition } from '../../../libs/inspect/fleet/conditions.ts';
 import type { Paint } from '../../../libs/inspect/text/paint.ts';
-import { markedSteps, stepSentence, stepSymbol } from '../../../libs/inspect/text/steps.ts';
+import { markedSteps, stepSentence, stepWords } from '../../../libs/inspect/text/steps.ts';
 import type { Decision } from '../../../libs/reconciler/decision.ts';
 
 /** What changed between two views of all clusters, one line each: phases, members, conditions. Pure. */
@@ -68,13 +68,9 @@ const isAtRest = (view: ClusterView | undefined): boolean =>
 /** One line for each attempted step of a reconcile, and for its error. Pure. */
 export function stepLines(decision: Decision, paint: Paint): string[] {
   const lines = markedSteps(decision).flatMap((step) => {
-    const { outcome, detail, isBookkeeping } = step;
-    if (isBookkeeping && outcome !== 'failed') return [];
-    const text = `${stepSymbol(step, paint)} ${decision.key}: ${stepSentence(step)}`;
-    if (outcome === 'done') return [`${text}${detail ? ` (${detail})` : ''}`];
-    if (outcome === 'moved') return [`${text}; precondition failed: ${detail ?? ''}`];
-    if (outcome === 'failed') return [`${text}; failed: ${detail ?? ''}`];
-    return [];
+    const { outcome, isBookkeeping } = step;
+    const isShown = outcome === 'failed' || (!isBookkeeping && (outcome === 'done' || outcome === 'moved'));
+    return isShown ? [stepWords(step, `${decision.key}: ${stepSentence(step)}`, paint)] : [];
   });
   const { error } = decision;
   if (error && !decision.steps.some(({ outcome }) => outcome === 'failed')) {
