@@ -23,16 +23,20 @@ if [ -z "$others" ]; then
   echo "the volume of this member is empty, but the member has bootstrapped before. Delete its PVC and its pod to replace it" >&2
   exit 1
 fi
-# Cassandra never resolves a seed again if it fails at first, and would start alone. All seeds may be down, so the wait is limited.
-trap 'exit 143' TERM
-# shellcheck disable=SC2086 # $1 is a list of hosts
-while [ -n "$1" ] && [ "$SECONDS" -lt 60 ] && ! getent hosts $1 >/dev/null; do
-  echo "waiting until DNS knows $1" >&2
-  sleep 2
-done
 seeds=$1
 # shellcheck disable=SC2086 # a list of hosts
 seed_addresses() { [ -z "$seeds" ] || getent hosts $seeds || true; }
+# A node that has joined needs only one seed: others may have left the cluster since its pod was created, and never resolve again.
+knows_seeds() {
+  # shellcheck disable=SC2086 # a list of hosts
+  if [ -e joined ]; then [ -n "$(seed_addresses)" ]; else getent hosts $seeds >/dev/null; fi
+}
+# Cassandra never resolves a seed again if it fails at first, and would start alone. All seeds may be down, so the wait is limited.
+trap 'exit 143' TERM
+while [ -n "$seeds" ] && [ "$SECONDS" -lt 60 ] && ! knows_seeds; do
+  echo "waiting until DNS knows $seeds" >&2
+  sleep 2
+done
 loaded_seeds=$(seed_addresses) seen_seeds=
 [ -z "$3" ] || [ -e joined ] || { echo "$3" >replaces && sync replaces .; }
 while [ "$3" = "$POD_IP" ] && [ ! -e joined ] && [ "$SECONDS" -lt 120 ]; do
