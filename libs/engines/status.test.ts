@@ -8,6 +8,7 @@ import { runReconcile } from '../reconciler/reconcile.ts';
 import { everything } from '../reconciler/scope.ts';
 import { backupDriver as etcdCopying } from './etcd/backup/index.ts';
 import { mysqlError } from './mysql/errors.ts';
+import { reconciled } from './testing/reconciled.ts';
 import { allSimulated, type Simulated, type SimulatedCluster, simulated } from './testing/simulated.ts';
 
 /** While something is wrong, a condition names the cause. */
@@ -241,4 +242,23 @@ for (const [name, from, to] of scaleOuts)
       assert.equal(conditionOf(plan, 'Available')?.status, 'True', plan.message);
       return plan.reason === 'Healthy' && cluster.pods().length > before;
     });
+  });
+
+for (const name of allSimulated)
+  test(`${name}: a member whose pod is recreated is not reported as Scaling, and a lost one as Recovering`, async () => {
+    const cluster = await reconciled(name, name === 'app' ? { storage: { size: '1Gi' } } : {});
+    const before = cluster.decisions.length;
+    await cluster.edit({ pod: { nodeSelector: { 'kubernetes.io/os': 'linux' } } });
+    await cluster.rest();
+    await cluster.lose(cluster.pods().at(-1)?.metadata.name);
+    await cluster.until(({ steps }) => steps.some(({ step }) => step === 'createPod'));
+    assert.match(cluster.condition('Recovering'), /^True/);
+    await cluster.rest();
+    const scaling = cluster.decisions
+      .slice(before)
+      .flatMap(({ plan }) => (plan && conditionOf(plan, 'Scaling')) ?? []);
+    assert.deepEqual(
+      scaling.filter(({ status }) => status === 'True'),
+      [],
+    );
   });

@@ -1,6 +1,6 @@
 import type { ClusterStatus, Condition, ConditionType, Reason } from '../../reconciler/contract.ts';
 import { counted } from '../../reconciler/counted.ts';
-import { isTerminating } from '../facts/facts.ts';
+import { isKept, isTerminating } from '../facts/facts.ts';
 import { isServing } from '../health/model.ts';
 import { memberNames } from '../health/report.ts';
 import { neededOf } from '../health/serving.ts';
@@ -47,6 +47,16 @@ export interface Health {
   conditions?: Condition[];
 }
 
+/** A member whose pod is being recreated still has its PVC. The cluster then recovers, and does not scale. */
+function presentCount(world: World): number {
+  const { pods, claims, template } = world;
+  const hasPod = (name: string): boolean => pods.some((pod) => pod.name === name);
+  const returning = wantedNames(world).filter(
+    (name) => !hasPod(name) && isKept(claims.find((pvc) => pvc.name === name)),
+  );
+  return Math.max(pods.length, Math.min(pods.length + returning.length, template.members));
+}
+
 /** What the health model and the pods say. */
 function defaultsOf(world: World): Health {
   const { pods, rules, template, notes, wantedVersion: version } = world;
@@ -59,7 +69,7 @@ function defaultsOf(world: World): Health {
     ready,
     unready: wantedNames(world).filter((name) => !ready.includes(name)),
     wanted: members,
-    present: pods.length,
+    present: presentCount(world),
     formed: notes?.formed ?? ready.length > 0,
     currentVersion: older?.version ?? version,
     targetVersion: older && version,
