@@ -1,4 +1,5 @@
 import { globSync } from 'node:fs';
+import { engineNames } from '../libs/engines/names.ts';
 import { releases } from './compat/releases.ts';
 import { nodeTest, type Part } from './parts.ts';
 import { slowTests } from './slow-tests.ts';
@@ -17,6 +18,12 @@ export const explore = (images: string, ...args: string[]): string[] => [
   '--explore',
   ...args,
 ];
+
+/** With three of these at once on two cores, a member's start takes longer than the explorer waits for progress. */
+const heavyEngines = ['cassandra', 'kafka', 'mysql', 'mongodb'];
+
+const lifecycles = (parallel: number, engines: string[]): string[] =>
+  explore('explore', '--parallel', String(parallel), '--scenario', 'lifecycle', '--engine', engines.join());
 
 /** Six clusters and their copies saturate two cores, and a JVM then takes minutes to start. */
 const upgradeBatches = ['redis,postgres,etcd,nats,app', 'cassandra,zookeeper', 'kafka,mysql,mongodb'];
@@ -60,7 +67,14 @@ export const releaseParts: (Part & { minutes: number })[] = [
     name: 'lifecycles',
     minutes: 45,
     about: "the explorer's scenario lifecycle, for each engine",
-    commands: [explore('explore', '--parallel', '3', '--scenario', 'lifecycle')],
+    commands: [
+      lifecycles(2, heavyEngines),
+      lifecycles(
+        3,
+        engineNames.filter((name) => !heavyEngines.includes(name)),
+      ),
+    ],
+    areIndependent: true,
   },
   {
     name: 'upgrades',
