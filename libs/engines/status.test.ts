@@ -262,3 +262,28 @@ for (const name of allSimulated)
       [],
     );
   });
+
+for (const name of allSimulated.filter((each) => each !== 'etcd'))
+  test(`${name}: while Quorate acts in an outage, the phase is Failed, and Available names the members that are not ready`, async () => {
+    const cluster = await reconciled(name, name === 'app' ? { storage: { size: '1Gi' } } : {});
+    const before = cluster.decisions.length;
+    await cluster.lose();
+    await cluster.until(({ steps }) => steps.some(({ step }) => step === 'createPod'));
+    await cluster.rest();
+    const outages = cluster.decisions
+      .slice(before)
+      .flatMap(({ plan }) =>
+        plan?.steps.some(({ step }) => step === 'createPod') &&
+        conditionOf(plan, 'Available')?.status === 'False'
+          ? plan
+          : [],
+      );
+    assert.ok(outages.length > 0);
+    assert.deepEqual([...new Set(outages.map(({ status }) => status?.['phase']))], ['Failed']);
+    for (const plan of outages)
+      for (const member of Object(plan.status).members.unready)
+        assert.ok(
+          conditionOf(plan, 'Available')?.message.includes(member),
+          conditionOf(plan, 'Available')?.message,
+        );
+  });

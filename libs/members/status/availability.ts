@@ -5,7 +5,7 @@ import { isReady } from '../health/members.ts';
 import { commits, healthOf } from '../health/model.ts';
 import { memberNames } from '../health/report.ts';
 import { diskTrouble } from '../storage/disk-faults/status.ts';
-import type { World } from '../world.ts';
+import type { Decided, World } from '../world.ts';
 import { whyUnreachable } from './endpoints.ts';
 
 /**
@@ -26,6 +26,16 @@ export function availability(world: World, serves: boolean, serving: Why, situat
   const outage = closed ?? (serves ? undefined : (diskTrouble(world) ?? situation));
   const [reason, message] = outage ?? serving;
   return { type: 'Available', status: outage ? 'False' : 'True', reason, message };
+}
+
+/**
+ * The plan's message, to explain an outage. A plan with steps says what Quorate does next, which may only be to record state or to
+ * change a setting. So the members that are not ready come first, unless the message names them.
+ */
+export function outageMessage({ message, steps = [] }: Decided, unready: string[]): string {
+  const words = message.split(/[^\w-]+/);
+  const isExplained = steps.length === 0 || unready.every((name) => words.includes(name));
+  return isExplained ? message : `not ready: ${unready.join(', ')}; ${message}`;
 }
 
 /** What keeps clients from a database that has its quorum. The first that applies is reported. */

@@ -10,7 +10,7 @@ import { servingWithout } from '../nodes/survival.ts';
 import { lowestVersion } from '../spec/versions.ts';
 import { diskTrouble } from '../storage/disk-faults/status.ts';
 import { type Decided, type World, wantedNames } from '../world.ts';
-import { availability, type Why } from './availability.ts';
+import { availability, outageMessage, type Why } from './availability.ts';
 import { specApplied } from './spec-applied.ts';
 
 /**
@@ -70,7 +70,8 @@ function defaultsOf(world: World): Health {
     unready: wantedNames(world).filter((name) => !ready.includes(name)),
     wanted: members,
     present: presentCount(world),
-    formed: notes?.formed ?? ready.length > 0,
+    // An App may have no state. A spec is recorded as working only once its members have served.
+    formed: notes?.formed ?? (ready.length > 0 || (world.resource.rollout?.members ?? 0) > 0),
     currentVersion: older?.version ?? version,
     targetVersion: older && version,
     advice: 'A rolling update applies the change.',
@@ -101,9 +102,10 @@ export function ofPrimary(
 export function statusOf(
   world: World,
   reason: Reason,
-  { message }: Decided,
+  decided: Decided,
   own: Partial<Health> = {},
 ): ClusterStatus {
+  const { message } = decided;
   const health = { ...defaultsOf(world), ...own };
   const { isMoving = false, currentVersion, formed, sentence, wanted, present } = health;
   // An upgrade that waits for its maintenance window is not in progress.
@@ -132,7 +134,12 @@ export function statusOf(
     ...(targetVersion !== undefined && { targetVersion }),
     serviceName: roleServiceName(world.cluster.name, world.template.roles?.[0] ?? 'client'),
     conditions: [
-      availability(world, serves, ['Serving', sentence], [reason, message]),
+      availability(
+        world,
+        serves,
+        ['Serving', sentence],
+        [reason, formed ? outageMessage(decided, unready) : message],
+      ),
       condition('Recovering', recovery !== undefined, recovery ?? recovered, recovered),
       condition(
         'Scaling',
