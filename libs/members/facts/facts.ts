@@ -442,8 +442,8 @@ export const isDown = ({ phase, hindrance }: PodFact): boolean =>
   phase !== 'Running' || (hindrance?.runsSinceMs === null && hindrance.reason !== 'ResizePending');
 
 /**
- * The member has its data, and its pod is about to be created, or is less than a minute old and has shown no problem. A cluster
- * that only waits for such members is not blocked: nobody has to act yet, and the ways out of a block can lose data.
+ * The member has its data. Its pod terminates in time, is about to be created, or is less than a minute old and has shown no problem.
+ * A cluster that only waits for such members is not blocked: nobody has to act yet, and the ways out of a block can lose data.
  */
 export function isStartingUp(
   { pod, claim }: { pod?: PodFact | undefined; claim?: PvcFact | undefined },
@@ -451,8 +451,11 @@ export function isStartingUp(
 ): boolean {
   if (!isKept(claim)) return false;
   if (!pod) return true;
+  // A pod that is evicted from a lost node has been unready for minutes, and will not return.
+  const wasWell = !pod.hindrance && nowMs - (pod.unreadySinceMs ?? nowMs) < 60_000;
+  if (pod.deleting) return wasWell && (pod.endsByMs ?? 0) > nowMs;
   if (pod.createdAtMs === undefined || nowMs - pod.createdAtMs >= 60_000) return false;
-  return !pod.deleting && !pod.hindrance && pod.unreadySinceMs === undefined && !isFinished(pod);
+  return !pod.hindrance && pod.unreadySinceMs === undefined && !isFinished(pod);
 }
 
 /** No scheduler has looked at it. With an unknown `schedulerName`, none ever marks it as Unschedulable. */

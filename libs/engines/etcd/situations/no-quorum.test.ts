@@ -45,6 +45,23 @@ test('a cluster is not blocked while enough members are starting on their data',
   assert.match(started(5, { hindrance }).blocked?.action ?? '', /quorate recover/);
 });
 
+test('a cluster is not blocked while its pods terminate in time, unless they had been unready for long', () => {
+  const blockedWith = (podFact: object) => {
+    const members = [1, 2, 3].map((number) => ({
+      number,
+      silent: true as const,
+      podFact: { deleting: true, ...podFact },
+    }));
+    return planFor({ members, claims: true, ageSeconds: 600 }).blocked !== undefined;
+  };
+  assert.deepEqual(
+    [{ endsByMs: 605_000 }, { endsByMs: 595_000 }, { endsByMs: 605_000, unreadySinceMs: 300_000 }].map(
+      blockedWith,
+    ),
+    [false, true, true],
+  );
+});
+
 test('terminated pods are deleted only if a PVC has their data', () => {
   const members = [1, 2, 3].map((number) => ({ number, pod: 'ended' as const }));
   assert.deepEqual(stepsOf(planFor({ members, claims: true })), [
