@@ -287,3 +287,20 @@ for (const name of allSimulated.filter((each) => each !== 'etcd'))
           conditionOf(plan, 'Available')?.message,
         );
   });
+
+// An App has no TLS, and NATS gets it only by a restart that the user asks for.
+for (const name of allSimulated.filter((each) => each !== 'app' && each !== 'nats'))
+  test(`${name}: turning on TLS is not reported as an edit of spec.config`, async () => {
+    const cluster = await reconciled(name);
+    const before = cluster.decisions.length;
+    await cluster.edit({ tls: { clientGracePeriod: '1s' } });
+    await cluster.until(() => cluster.condition('SpecApplied') === 'False PodsOlder');
+    await cluster.until(() => cluster.condition('SpecApplied') === 'True AsAsked');
+    const messages = cluster.decisions
+      .slice(before)
+      .flatMap(({ plan }) => (plan ? [plan.message, conditionOf(plan, 'SpecApplied')?.message] : []));
+    assert.deepEqual(
+      [...new Set(messages)].filter((message) => message?.includes('spec.config')),
+      [],
+    );
+  });

@@ -5,6 +5,7 @@ import type { PodFact } from '../facts/facts.ts';
 import type { ApplyConfig } from '../steps/actions/config.ts';
 import { sharedStep } from '../steps/builder.ts';
 import type { Situation, World } from '../world.ts';
+import { shownField } from './differences.ts';
 
 /**
  * Applies a change of the database's configuration without recreating pods, where the engine says that it can (`Rules.takes`). Any
@@ -67,15 +68,16 @@ export const configReloaded: Situation = {
     );
     if (!config || pods.length === 0) return undefined;
     const isStateOnly = pods.every((pod) => settingsIn(pod.config ?? '') === settingsIn(textFor(pod) ?? ''));
+    const field = shownField(world, config.path);
     const steps = pods.map((pod): Step => {
       const { name, uid } = pod;
       const ip = hasExited(pod) ? null : pod.ip;
       const args: ApplyConfig = { name, uid, ip, text: textFor(pod) ?? '' };
       const how = ip === null ? 'for its next start' : 'without a restart';
-      const why = isStateOnly ? 'gets the updated cluster state' : `gets ${config.path} ${how}`;
+      const why = isStateOnly ? 'gets the updated cluster state' : `gets ${field} ${how}`;
       return sharedStep('takeConfig', { subject: name, why: `pod ${name}: ${why}`, args });
     });
-    const what = isStateOnly ? "the cluster state in the members' configuration" : config.path;
+    const what = isStateOnly ? "the cluster state in the members' configuration" : field;
     return { message: `${what} has changed: applying it to ${counted(pods.length, 'member')}`, steps };
   },
 };

@@ -22,7 +22,7 @@ import { deletePod } from '../steps/plan.ts';
 import { isCertificateUrgent } from '../tls/certificates.ts';
 import { type Decided, pvcOfPod, type Situation, type World } from '../world.ts';
 import { canReloadConfig, hasExited, reloadableConfig } from './config-reload.ts';
-import { differingFields } from './differences.ts';
+import { differingFields, shownField } from './differences.ts';
 import { restartAs } from './image-steps.ts';
 import { hasOtherPodSpec } from './rollout.ts';
 
@@ -145,7 +145,8 @@ function leastUpdate(world: World, pod: PodFact, version: string): PodUpdate | u
   const outdated = [...new Set([...(changesVersion ? [paths.version] : []), ...fields])];
   const dropsRestore = hasObsoleteRestore(world, pod);
   if (outdated.length === 0 && !dropsRestore) return undefined;
-  const changed = outdated.length > 0 ? [`${outdated.join(', ')} changed`] : [];
+  const changed =
+    outdated.length > 0 ? [`${outdated.map((path) => shownField(world, path)).join(', ')} changed`] : [];
   const because = [...changed, ...(dropsRestore ? ['its restore has finished'] : [])].join(', and ');
 
   // Only a new pod can gain or lose the version check. That comes first, because a new image is tried in the existing pod.

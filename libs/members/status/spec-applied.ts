@@ -5,7 +5,7 @@ import { memberNumber } from '../names.ts';
 import { externalPath, whyNotExposed } from '../network/external-services.ts';
 import { pvcSizeOf } from '../objects/made-with.ts';
 import { lacksOnlyState } from '../rollout/config-reload.ts';
-import { differingFields } from '../rollout/differences.ts';
+import { differingFields, shownField } from '../rollout/differences.ts';
 import { clientGraceOf } from '../situations/tls.ts';
 import { viewsOf } from '../storage/extra-volumes/view.ts';
 import { bytesOf } from '../storage/size.ts';
@@ -67,7 +67,8 @@ export function specApplied(world: World, advice: string, unused: string[] = [])
   }
   const names = [...new Set([...podsByOutdatedField.values()].flat())].sort();
   const paths = [...podsByOutdatedField.keys()].sort();
-  const changed = `${paths.join(', ')}: changed since ${names.join(', ')} ${names.length === 1 ? 'was' : 'were'} created.`;
+  const shown = paths.map((path) => shownField(world, path)).sort();
+  const changed = `${shown.join(', ')}: changed since ${names.join(', ')} ${names.length === 1 ? 'was' : 'were'} created.`;
   const { claim } = world.template.paths;
   const how = [
     ...(paths.some((path) => path !== claim) ? [advice] : []),
