@@ -3,17 +3,17 @@ import { describe, test } from 'node:test';
 import { type KubeObject, labels, resourceTypes } from '../kube/object.ts';
 import { blockedStateOf } from '../reconciler/blocked-status.ts';
 import type { Plan } from '../reconciler/contract.ts';
-import { decisionSchema } from '../reconciler/decision.ts';
+import { type Decision, decisionSchema } from '../reconciler/decision.ts';
 import { runReconcile } from '../reconciler/reconcile.ts';
 import { everything } from '../reconciler/scope.ts';
 import { backupDriver as etcdCopying } from './etcd/backup/index.ts';
 import { mysqlError } from './mysql/errors.ts';
-import { reconciled } from './testing/reconciled.ts';
+import { applied, reconciled } from './testing/reconciled.ts';
 import { allSimulated, type Simulated, type SimulatedCluster, simulated } from './testing/simulated.ts';
 
 /** While something is wrong, a condition names the cause. */
 
-const conditionOf = ({ status }: Plan, wanted: string) =>
+const conditionOf = ({ status }: Plan | NonNullable<Decision['plan']>, wanted: string) =>
   status?.conditions.find(({ type }) => type === wanted);
 
 function warn({ node }: SimulatedCluster, about: KubeObject, reason: string, message: string): void {
@@ -304,3 +304,17 @@ for (const name of allSimulated.filter((each) => each !== 'app' && each !== 'nat
       [],
     );
   });
+
+test('a new App with backups is Creating until its first member is ready', async () => {
+  const cluster = applied('app', {
+    storage: { size: '1Gi' },
+    save: ['save'],
+    load: ['load'],
+    backup: { to: { claim: { name: 'backups' } } },
+  });
+  await cluster.until(() => cluster.condition('Available') === 'True Serving');
+  assert.deepEqual(
+    [...new Set(cluster.decisions.map(({ plan }) => plan?.status?.['phase']))],
+    ['Creating', 'Running'],
+  );
+});

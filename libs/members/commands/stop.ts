@@ -1,5 +1,5 @@
 import type { ClusterStatus, Condition, Step } from '../../reconciler/contract.ts';
-import { recordState } from '../objects/record-state.ts';
+import { firstState, recordState } from '../objects/record-state.ts';
 import { setRole } from '../objects/role-labels.ts';
 import { isStopped, isStopping, withoutPvc } from '../precedence/in-force.ts';
 import { deletions } from '../steps/deletions.ts';
@@ -24,9 +24,11 @@ export const stopped: Situation = {
   reason: 'Stopped',
   decide(world) {
     if (!isStopped(world)) return undefined;
-    const { pods, notes } = world;
+    const { pods, resource, rules } = world;
+    // An App may have had no need of state so far.
+    const notes = world.notes ?? (rules.isGapless && resource.rollout ? firstState(world, true) : undefined);
     const why = 'spec.stopped is true';
-    const restore = world.resource.replacement ? '; a Restore replaces the data at the next start' : '';
+    const restore = resource.replacement ? '; a Restore replaces the data at the next start' : '';
     const about = pods.map(({ name }) => name);
     // `notes.stop` lets start.ts recognise the next start. If it has `startedAtMs`, it is left from an unfinished start.
     const isUnrecorded = notes?.formed && (!notes.stop || notes.stop.startedAtMs);

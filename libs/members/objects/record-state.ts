@@ -24,6 +24,14 @@ export const byNumber =
   (a: { name: string }, b: { name: string }): number =>
     (memberNumber(cluster, a.name) ?? 0) - (memberNumber(cluster, b.name) ?? 0);
 
+/** The first state of an ordered set of pods, which has no bootstrap to record. */
+export const firstState = ({ template: { members, version } }: World, formed: boolean): StoredState => ({
+  seeds: members,
+  lastNumber: Math.max(0, members - 1),
+  formed,
+  version,
+});
+
 /** The PVCs that get a copy of the state: those with the lowest ordinals. */
 export const withState = ({ claims, cluster }: Pick<World, 'claims' | 'cluster'>): PvcFact[] =>
   claims

@@ -1,7 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { counted } from '../../reconciler/counted.ts';
-import { recordState } from '../objects/record-state.ts';
-import type { StoredState } from '../state/stored.ts';
+import { firstState, recordState } from '../objects/record-state.ts';
 import { stateOn } from '../storage/pvc-retention.ts';
 import { podOf, type Situation, wantedNumbers } from '../world.ts';
 
@@ -14,16 +13,15 @@ export const recordingState: Situation = {
   decide(world) {
     const { resource, notes, template, cluster, claims, pods } = world;
     if (notes ? notes.formed : !resource.origin && !template.backup && !world.rules.state) return undefined;
-    const { members: seeds, version } = template;
     // Lost state must never cause a member to restore the backup again.
     const hasFormed = !notes && (stateOn(cluster.name, claims)?.formed ?? claims.length + pods.length > 0);
     const formed =
       !resource.origin || hasFormed || wantedNumbers(world).every((number) => podOf(world, number)?.ready);
-    const wanted: StoredState = { seeds, lastNumber: Math.max(0, seeds - 1), formed, version };
+    const wanted = firstState(world, formed);
     if (isDeepStrictEqual(notes, wanted)) return undefined;
     const why = formed
       ? 'its members have their data, and can be backed up'
-      : `restoring ${counted(seeds, 'member')} from the backup`;
+      : `restoring ${counted(template.members, 'member')} from the backup`;
     return { message: why, steps: [recordState(world, wanted, why)], requeueAfterMs: 100 };
   },
 };

@@ -62,6 +62,8 @@ function defaultsOf(world: World): Health {
   const { pods, rules, template, notes, wantedVersion: version } = world;
   const { members } = template;
   const ready = servingWithout(world, []);
+  // A spec is recorded as working only once its members have served.
+  const hasServed = ready.length > 0 || members === 0 || (world.resource.rollout?.members ?? 0) > 0;
   const older = pods.find((pod) => !pod.deleting && pod.version !== '' && pod.version !== version);
   return {
     serves: rules.health ? isServing(world) : members === 0 || ready.length >= neededOf(rules, members),
@@ -70,8 +72,8 @@ function defaultsOf(world: World): Health {
     unready: wantedNames(world).filter((name) => !ready.includes(name)),
     wanted: members,
     present: presentCount(world),
-    // An App may have no state. A spec is recorded as working only once its members have served.
-    formed: notes?.formed ?? (ready.length > 0 || (world.resource.rollout?.members ?? 0) > 0),
+    // An App has no state, or one that says `formed` before its first member has started.
+    formed: notes && !rules.isGapless ? notes.formed : notes?.formed !== false && hasServed,
     currentVersion: older?.version ?? version,
     targetVersion: older && version,
     advice: 'A rolling update applies the change.',
