@@ -25,7 +25,7 @@ export const stopped: Situation = {
   decide(world) {
     if (!isStopped(world)) return undefined;
     const { pods, resource, rules } = world;
-    // An App may have had no need of state so far.
+    // An ordered set of pods may have had no need of state so far.
     const notes = world.notes ?? (rules.isGapless && resource.rollout ? firstState(world, true) : undefined);
     const why = 'spec.stopped is true';
     const restore = resource.replacement ? '; a Restore replaces the data at the next start' : '';

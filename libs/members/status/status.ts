@@ -72,7 +72,7 @@ function defaultsOf(world: World): Health {
     unready: wantedNames(world).filter((name) => !ready.includes(name)),
     wanted: members,
     present: presentCount(world),
-    // An App has no state, or one that says `formed` before its first member has started.
+    // An ordered set of pods has no state, or one that says `formed` before its first member has started.
     formed: notes && !rules.isGapless ? notes.formed : notes?.formed !== false && hasServed,
     currentVersion: older?.version ?? version,
     targetVersion: older && version,
