@@ -276,13 +276,13 @@ const scenarios: Record<string, (t: TestContext, copies: ReturnType<typeof copie
   },
 };
 
-const [, ofPostgres] = chosenLifecycles().find(([name]) => name === 'postgres') ?? [];
+const [, ofApp] = chosenLifecycles().find(([name]) => name === 'app') ?? [];
 
-if (ofPostgres)
+if (ofApp)
   test('the NetworkPolicies of a deleted cluster stay until its last pod is gone', async () => {
-    const copy = watchedCluster(seen, 'deleted', inGate(ofPostgres));
+    const copy = watchedCluster(seen, 'deleted', inGate(ofApp));
     await stage.apply({
-      ...{ apiVersion: 'quorate.io/v1alpha1', kind: 'Postgres' },
+      ...{ apiVersion: 'quorate.io/v1alpha1', kind: 'App' },
       metadata: { name: copy.name, annotations: { 'quorate.io/inert': 'egress' } },
       spec: { ...copy.lifecycle.spec, members: 1, networkPolicy: {} },
     });
@@ -300,7 +300,7 @@ if (ofPostgres)
       copy.until(`the policies are ${each}`, async () => (await owners()) === `${each} ${each}`);
     const setFinalizers = (finalizers: string[]) =>
       stage.kubectl('patch', pod, '--type=merge', '--patch', JSON.stringify({ metadata: { finalizers } }));
-    await ownersAre('Postgres,Pod');
+    await ownersAre('App,Pod');
 
     await setFinalizers(['example.com/slow-to-stop']);
     await stage.kubectl('delete', copy.kind, copy.name);
