@@ -443,7 +443,7 @@ export const isDown = ({ phase, hindrance }: PodFact): boolean =>
 
 /**
  * The member has its data. Its pod terminates in time, is about to be created, or is less than a minute old and has shown no problem.
- * A cluster that only waits for such members is not blocked: nobody has to act yet, and the ways out of a block can lose data.
+ * A cluster that only waits for such members is not `Blocked`: the user need not act yet, and the recovery options can lose data.
  */
 export function isStartingUp(
   { pod, claim }: { pod?: PodFact | undefined; claim?: PvcFact | undefined },
