@@ -445,17 +445,18 @@ export const isDown = ({ phase, hindrance }: PodFact): boolean =>
  * The member has its data. Its pod terminates in time, is about to be created, or is less than a minute old and has shown no problem.
  * A cluster that only waits for such members is not `Blocked`: the user need not act yet, and the recovery options can lose data.
  */
-export function isStartingUp(
+export function isAboutToReturn(
   { pod, claim }: { pod?: PodFact | undefined; claim?: PvcFact | undefined },
   nowMs: number,
 ): boolean {
   if (!isKept(claim)) return false;
   if (!pod) return true;
+  if (pod.hindrance) return false;
+  const isRecent = (atMs: number): boolean => nowMs - atMs < 60_000;
   // A pod that is evicted from a lost node has been unready for minutes, and will not return.
-  const wasWell = !pod.hindrance && nowMs - (pod.unreadySinceMs ?? nowMs) < 60_000;
-  if (pod.deleting) return wasWell && (pod.endsByMs ?? 0) > nowMs;
-  if (pod.createdAtMs === undefined || nowMs - pod.createdAtMs >= 60_000) return false;
-  return !pod.hindrance && pod.unreadySinceMs === undefined && !isFinished(pod);
+  if (pod.deleting) return isRecent(pod.unreadySinceMs ?? nowMs) && (pod.endsByMs ?? 0) > nowMs;
+  const isNew = pod.createdAtMs !== undefined && isRecent(pod.createdAtMs);
+  return isNew && pod.unreadySinceMs === undefined && !isFinished(pod);
 }
 
 /** No scheduler has looked at it. With an unknown `schedulerName`, none ever marks it as Unschedulable. */

@@ -93,8 +93,9 @@ function policyChange(
   const { rules, cluster } = world;
   const pods = owningPods(world, present);
   const newPods = pods.filter(({ uid, deleting }) => !deleting && !present?.ownerPodUids?.includes(uid));
+  const madeFor = digest(spec);
   const isCurrent =
-    present?.ownerUid === cluster.uid && present.madeFor === digest(spec) && isAsAsked(present.spec, spec);
+    present?.ownerUid === cluster.uid && present.madeFor === madeFor && isAsAsked(present.spec, spec);
   if (isCurrent && newPods.length === 0) return undefined;
   const own = metadata(rules, cluster, name);
   const owners = pods.map(({ name, uid }): OwnerReference => ({ apiVersion: 'v1', kind: 'Pod', name, uid }));
@@ -104,7 +105,7 @@ function policyChange(
     metadata: {
       ...own,
       ownerReferences: [...own.ownerReferences, ...owners],
-      annotations: { [madeForAnnotation]: digest(spec) },
+      annotations: { [madeForAnnotation]: madeFor },
     },
     spec,
   };

@@ -1,4 +1,3 @@
-import { sortedJson } from '../../reconciler/digest.ts';
 import { isRestartDue } from '../commands/restart.ts';
 import type { PodFact, PvcFact } from '../facts/facts.ts';
 import { templateOf } from '../member-template.ts';
@@ -50,12 +49,9 @@ export function differingFields(world: World, pod: PodFact): string[] {
  * A path of `differingFields` as messages name it. A member's config file also has what Quorate derives from other fields, such as
  * TLS. So it is called `spec.config` only if that field differs from the last one that worked.
  */
-export function shownField({ resource: { rollout }, spec }: World, path: string): string {
-  if (path !== 'spec.config' || !rollout) return path;
-  const [working, wanted] = [rollout.working['config'], Object(spec).config].map((each) =>
-    sortedJson(each ?? null),
-  );
-  return working === wanted ? 'the generated configuration' : path;
+export function shownField({ resource, rollout }: World, path: string): string {
+  if (path !== 'spec.config' || !resource.rollout) return path;
+  return rollout && 'config' in rollout.trial.fields ? path : 'the generated configuration';
 }
 
 /**

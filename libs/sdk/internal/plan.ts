@@ -65,7 +65,7 @@ export {
   whySurplus,
 } from '../../members/departure/procedure.ts';
 export { failoverSteps, followRole, switchoverSteps } from '../../members/departure/services.ts';
-export { isBeforeChange, isFinished, isStartingUp, type ServiceFact } from '../../members/facts/facts.ts';
+export { isAboutToReturn, isBeforeChange, isFinished, type ServiceFact } from '../../members/facts/facts.ts';
 export { hostOf as nodeNameOf, isCordoned, nodeOf, whyLeaving } from '../../members/facts/nodes.ts';
 export { timeOf } from '../../members/facts/time.ts';
 export { metricsUserOf, withMonitoring } from '../../members/monitoring/source.ts';

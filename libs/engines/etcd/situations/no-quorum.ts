@@ -2,10 +2,10 @@ import {
   createMember,
   deletePod,
   hasExited,
+  isAboutToReturn,
   isFinished,
   isKept,
   isSameVersion,
-  isStartingUp,
   memberNumber,
   type PvcFact,
   pendingUpdateOf,
@@ -167,7 +167,8 @@ const quorumLost: Situation = {
 function isStarting(world: World, name: string): boolean {
   const pod = world.pods.find((candidate) => candidate.name === name);
   return (
-    !world.facts.members[name]?.status.ok && isStartingUp({ pod, claim: pvcNamed(world, name) }, world.nowMs)
+    !world.facts.members[name]?.status.ok &&
+    isAboutToReturn({ pod, claim: pvcNamed(world, name) }, world.nowMs)
   );
 }
 

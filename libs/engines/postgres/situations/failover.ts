@@ -2,8 +2,8 @@ import {
   type Blocked,
   type Decided,
   failoverSteps,
+  isAboutToReturn,
   isFrozen,
-  isStartingUp,
   isStrict,
   labels,
   lastContact,
@@ -369,7 +369,7 @@ function withoutCandidate(world: World, name: string, obstacle: string): Decided
     const { blocked, ...chosen }: Decided = world.replicas.some(isResponding)
       ? chosenManually(world, message)
       : { message };
-    const isBlocked = blocked && !isStartingUp(primary, world.nowMs);
+    const isBlocked = blocked && !isAboutToReturn(primary, world.nowMs);
     return { ...chosen, ...(isBlocked && { blocked }), about: [name], requeueAfterMs: 1000 };
   }
   return chosenManually(world, `primary ${name} and its data are lost, and ${obstacle}`);

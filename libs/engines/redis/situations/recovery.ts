@@ -1,4 +1,4 @@
-import { type Blocked, isKept, isStartingUp } from '../../../sdk/internal/plan.ts';
+import { type Blocked, isAboutToReturn, isKept } from '../../../sdk/internal/plan.ts';
 import { countOf, slotsAtOnce } from '../facts.ts';
 import { claimSlots, forget } from '../steps/plan.ts';
 import {
@@ -63,7 +63,7 @@ export const shardsDown: RedisSituation = {
     );
     const why = stale.length > 0 ? `; no failover, because ${namesOf(stale)} may have missed writes` : '';
     const message = `unreachable primaries: ${names.join(', ')} (of ${ring.shards.length})${why}`;
-    const missing = down.filter(({ primary }) => !isStartingUp(primary, world.nowMs));
+    const missing = down.filter(({ primary }) => !isAboutToReturn(primary, world.nowMs));
     const blocked =
       (lost.length > 0 && lostRule(world, lost)) ||
       (missing.length * 2 >= ring.shards.length && majorityRule(down)) ||

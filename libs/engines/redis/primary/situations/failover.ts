@@ -4,8 +4,8 @@ import {
   ensureServices,
   followRole,
   hasExited,
+  isAboutToReturn,
   isStalling,
-  isStartingUp,
   labels,
   lastContact,
   recordState,
@@ -259,7 +259,7 @@ function waitFor(world: World, node: Node, message: string): Decided {
   const { blocked, ...chosen }: Decided = world.ring.nodes.some(isServer)
     ? chosenManually(world, message)
     : { message };
-  const isBlocked = blocked && !isStartingUp(node, world.nowMs);
+  const isBlocked = blocked && !isAboutToReturn(node, world.nowMs);
   return { ...chosen, ...(isBlocked && { blocked }), about: [node.name], requeueAfterMs: 1000 };
 }
 
