@@ -12,11 +12,14 @@ export function health({ facts, cluster: { uid }, pods }: Observation<MemberFact
     (name) => facts.members[name]?.quorum.ok || facts.members[name]?.asksForUser,
   );
   const leader = membership || isLocked ? listed?.find(({ isLeader }) => isLeader)?.name : null;
+  // A leader that shuts down closes its client port seconds before it hands over. It leads for as long as its followers' reads succeed.
+  const isRead = members.some((name) => facts.members[name]?.quorum.ok);
+  const handingOver = pods.filter(({ name, deleting }) => name === leader && deleting && isRead);
   const isAlone = (name: string): boolean =>
     Object(facts.members[name]?.quorum).code === 'ETCD_NO_LEADER' &&
     members.every((peer) => peer === name || facts.members[peer]?.quorum.ok);
   return {
-    working,
+    working: [...new Set([...working, ...memberNames(handingOver)])],
     hearingNoPeer: members.length > 2 ? members.filter(isAlone) : [],
     presumesHeard: true,
     sets: [{ members, needed: quorumOf(members.length), leader, heard: members }],

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Condition, Plan } from '../../reconciler/contract.ts';
 import { etcdStatus } from './resource.ts';
-import { healthy, planFor } from './testing/world.ts';
+import { healthy, type MemberFixture, planFor } from './testing/world.ts';
 
 function condition({ status }: Plan, type: string): Pick<Condition, 'status' | 'reason'> | undefined {
   const found = status?.conditions.find((each) => each.type === type);
@@ -29,6 +29,14 @@ test('with an unresponsive member it is Available and Recovering', () => {
   assert.equal(condition(plan, 'Available')?.status, 'True');
   assert.deepEqual(condition(plan, 'Recovering'), { status: 'True', reason: 'MemberUnhealthy' });
   assert.deepEqual(plan.status?.['members'], { ready: ['example-1', 'example-2'], unready: ['example-3'] });
+});
+
+test('a terminating leader that no longer responds leaves it Available, while its followers can read', () => {
+  const members: MemberFixture[] = [{ number: 1, pod: 'deleting', leads: true }, ...healthy(2, 3)];
+  const plan = planFor({ members, claims: true });
+  assert.equal(condition(plan, 'Available')?.status, 'True');
+  assert.deepEqual(plan.status?.['members'], { ready: ['example-2', 'example-3'], unready: ['example-1'] });
+  assert.equal(condition(planFor({ members, claims: true, quorum: false }), 'Available')?.status, 'False');
 });
 
 test('a member without a pod does not count as an upgrade', () => {

@@ -227,7 +227,7 @@ function answersOf(
   const voters = listed.filter((other) => !other.learner);
   const answering = voters.filter(answers);
   const hasQuorum = fixture.quorum !== false && answering.length >= quorumOf(voters.length);
-  const leader = answering.find((other) => other.leads) ?? answering[0];
+  const leader = voters.find((other) => other.leads) ?? answering[0];
   const status = {
     memberId: idOf(member),
     clusterId: 'c',
