@@ -134,13 +134,21 @@ function isReady({ status }: KubeObject): boolean {
   return conditions.some((condition) => condition.type === 'Ready' && condition.status === 'True');
 }
 
-/** The CLI in the pod prints an error's message and then its advice. So it is found in the catalogue, and keeps its code. */
+/**
+ * The CLI in the pod prints an error's message and then its advice. So the error is found in the catalogue, and keeps its code. Notices
+ * and warnings may come before it.
+ */
 export function remoteError(error: unknown): QuorateError {
   const { stderr = '' } = error as { stderr?: string };
-  const text = stderr.split('\n')[0] || messageOf(error);
+  const lines = stderr.split('\n').filter((line) => line !== '');
+  const text =
+    lines.find((line) => line.startsWith('quorate: ')) ??
+    // What kubectl itself says is the last line, such as the exit code of a process that was killed.
+    lines.at(-1) ??
+    messageOf(error);
   for (const [code, { message }] of Object.entries(catalogue)) {
     const start = `quorate: ${message}: `;
     if (text.startsWith(start)) return new QuorateError(code as ErrorCode, text.slice(start.length));
   }
-  return new QuorateError(/forbidden.*pods\/exec/i.test(text) ? 'KUBE_FORBIDDEN' : 'PLAN_UNFORESEEN', text);
+  return new QuorateError(/forbidden.*pods\/exec/i.test(stderr) ? 'KUBE_FORBIDDEN' : 'PLAN_UNFORESEEN', text);
 }

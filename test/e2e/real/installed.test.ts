@@ -4,6 +4,7 @@ import { until } from '../../support/wait.ts';
 import { realBenchOf } from '../bench/bench.ts';
 import { helmOf, releaseName } from '../bench/helm.ts';
 import { createCluster } from '../cluster.ts';
+import { fromLaptop } from '../command-line.ts';
 import { openStage } from '../stage.ts';
 
 const seen = await openStage();
@@ -28,6 +29,16 @@ describe('Quorate as the chart installs it', () => {
     assert.match(await whyItIsThere(), /creates pod/);
     assert.match(await quorate('replay', key), /equal/);
     assert.match(await quorate('plan', '--delete', key), /Data: +is lost, because the members have no PVCs/);
+  });
+
+  test('passes on the error of a plan that has run in its pod', async () => {
+    const input = JSON.stringify({
+      apiVersion: 'etcd.database.coreos.com/v1beta2',
+      kind: 'EtcdCluster',
+      metadata: { namespace: stage.namespace, name: 'invalid' },
+      spec: { size: 'three' },
+    });
+    await assert.rejects(fromLaptop({ ...stage, input }, 'plan', '-f', '-'), /as invalid: spec\.size/);
   });
 
   test('keeps the history when the NATS pod is lost', async () => {
