@@ -53,7 +53,11 @@ off)
   ip link del "$link" 2>/dev/null || true
   for folder in $volumes; do fsfreeze -u "$folder" 2>/dev/null || true; xfs_io -x -c shutdown "$folder" 2>/dev/null || true; done
   [ -z "$first" ] || kill -KILL "$first"
-  while [ -n "$first" ] && [ -e "/proc/$first" ]; do sleep 0.1; done
+  while [ -n "$first" ] && [ -e "/proc/$first" ]; do
+    sleep 0.1
+    # runc freezes a container to signal or update it. If it dies just then, cgroup v1 keeps even SIGKILL from the container.
+    grep -rlsx FROZEN --include freezer.state "/sys/fs/cgroup/freezer/kube-$name" | while read -r state; do echo THAWED >"$state"; done || true
+  done
   rm "$dir/pid"
   for folder in $volumes; do remount "$folder"; done ;;
 on | new)
