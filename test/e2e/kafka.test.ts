@@ -286,11 +286,12 @@ describe('a backup of a cluster with TLS and users', () => {
     await own('Backup', { cluster: { kind: 'Kafka', name: 'kept' }, ...place });
     await stage.kubectl('wait', '--for=condition=Complete', 'backups.quorate.io/kept', '--timeout=280s');
 
-    // Without its key, the restore pod waits. Meanwhile, write what an interrupted attempt would have left in the
-    // topic.
-    await stage.kubectl('delete', 'secret', 'key');
     const spec = { version: kafkaLifecycle.upgrade.version };
     await own('Restore', { backup: 'kept', cluster: { name: 'again', spec } });
+    // The backup is verified with its key before the cluster is created. Without the key, the restore pod then waits.
+    // Meanwhile, write what an interrupted attempt would have left in the topic.
+    await again.until('it is created', () => watched.resource('again'));
+    await stage.kubectl('delete', 'secret', 'key');
     await again.until(
       'its members serve',
       () => watched.decisions('again').at(-1)?.plan?.reason === 'Loading',
