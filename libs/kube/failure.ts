@@ -53,6 +53,13 @@ export function isAbsent({ status, body }: Reply, name: string): boolean {
   return status === 404 && report.reason === 'NotFound' && report.name === name;
 }
 
+/** Admission control rejects these writes too, but no change of a policy or of the spec helps. */
+const namespaceDeleted = {
+  retryable: false,
+  message: 'the namespace is being deleted',
+  help: 'Restore a backup from a bucket into a new namespace, if you still need the data. The deletion of a namespace cannot be undone, and includes its PVCs.',
+};
+
 /** Maps an error response to the catalogue. */
 export function failureOf({ status, body, request, retryAfterSeconds }: Reply): QuorateError {
   const report = readStatus(body);
@@ -60,6 +67,8 @@ export function failureOf({ status, body, request, retryAfterSeconds }: Reply): 
   const fields = { status, reason: report.reason, message: report.message, request, ...pause };
   const detail = `${request}: ${report.message ?? report.reason ?? 'no reason given'} (${status})`;
   const refusal = admissionRefusal(status, report.message ?? '');
+  if (refusal !== undefined && /because it is being terminated$/.test(report.message ?? ''))
+    return new QuorateError(refusal, detail, fields, undefined, namespaceDeleted);
   if (refusal !== undefined) return new QuorateError(refusal, detail, fields);
   if (status >= 500) return new QuorateError('KUBE_UNREACHABLE', detail, fields);
   if (status === 429) return new QuorateError('KUBE_BUSY', detail, fields);

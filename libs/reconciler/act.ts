@@ -1,4 +1,4 @@
-import { catalogue, describeError, messageOf, QuorateError } from '../errors/catalogue.ts';
+import { catalogue, describeError, type ErrorCode, messageOf, QuorateError } from '../errors/catalogue.ts';
 import { type Attempt, unrecorded } from './attempts.ts';
 import type { ActContext, Engine, Step } from './contract.ts';
 import type { Decision, StepRecord } from './decision.ts';
@@ -62,6 +62,10 @@ export function describeFailure(error: unknown, signal: AbortSignal): NonNullabl
   } catch (lost) {
     return describeError(lost);
   }
-  const isOfEngine = error instanceof QuorateError && !(error.code in catalogue);
-  return { ...describeError(error), ...(isOfEngine && { help: error.help }) };
+  return { ...describeError(error), ...(hasOwnHelp(error) && { help: error.help }) };
 }
+
+/** Readers of a record look the other errors' help up in the catalogue. */
+const hasOwnHelp = (error: unknown): error is QuorateError =>
+  error instanceof QuorateError &&
+  !(error.code in catalogue && catalogue[error.code as ErrorCode].help === error.help);

@@ -218,7 +218,10 @@ export const decisionSchema = z
         code: z.string().describe('Code from the error catalogue.'),
         message: z.string().describe('What happened.'),
         retryable: z.boolean().describe('Whether a retry can succeed without intervention.'),
-        help: z.string().optional().describe('Suggested remedy, for database-specific errors.'),
+        help: z
+          .string()
+          .optional()
+          .describe('Suggested remedy, if the error code has none in the catalogue, or another.'),
       })
       .optional()
       .describe('Why the reconcile ended early: what could not be read or planned, or which step failed.'),

@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { failureOf } from '../kube/failure.ts';
+import { describeFailure } from './act.ts';
 import type { Condition, ConditionType, Plan, Reason } from './contract.ts';
 import type { Decision } from './decision.ts';
 import { nextStatus, shareOf, statusPatch, type WrittenStatus } from './next-status.ts';
@@ -190,6 +192,20 @@ test('a rejected write names the quota, policy or webhook, also an unreachable o
     assert.match(condition?.message ?? '', /Evidence: the words of the API\./);
     assert.match(condition?.message ?? '', action);
   }
+});
+
+test('in a namespace that is being deleted, nobody is told to change a policy', () => {
+  const message =
+    'pods "db-0" is forbidden: unable to create new content in namespace shop because it is being terminated';
+  const refusal = failureOf({ status: 403, request: 'POST /pods', body: { kind: 'Status', message } });
+  const error = describeFailure(refusal, new AbortController().signal);
+  const next = statusAfter({}, decided({ status: { conditions: [] } }, { error }), early);
+  const condition = conditionOf(next, 'Blocked');
+  assert.equal(condition?.reason, 'AdmissionRefused');
+  assert.match(
+    condition?.message ?? '',
+    /Evidence: the namespace is being deleted: .* can do: restore a backup/,
+  );
 });
 
 test('a decision about no resource, or one that could not read the world, writes nothing', () => {
