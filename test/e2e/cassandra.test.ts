@@ -37,6 +37,19 @@ describe('a ring scales from three members to five, and back', () => {
   const tokensOf = async (member: string) =>
     textsOf((await ask(member, 'SELECT tokens FROM system.local'))[0]?.[0]).sort();
 
+  /** With consistency ONE a member reads its own replica if it has one, so this finds a row that only one replica lacks. */
+  async function assertEachHasAllRows(): Promise<void> {
+    const missing: string[] = [];
+    for (const member of pods().map(({ metadata }) => metadata.name))
+      for (let first = 0; first < rows; first += 64) {
+        const keys = Array.from({ length: 64 }, (_, index) => first + index);
+        const answer = await ask(member, `SELECT key, value FROM bulk.rows WHERE key IN (${keys.join()})`);
+        const found = answer.filter(([, its]) => textOf(its) === value).map(([key]) => key?.readInt32BE());
+        missing.push(...keys.filter((key) => !found.includes(key)).map((key) => `${member}: ${key}`));
+      }
+    assert.deepEqual(missing, []);
+  }
+
   /** Waits until the condition reports progress, then kills all workers. */
   async function isInterrupted(type: string, progress: RegExp): Promise<string> {
     const reported = () => conditionOf(resource(), type)?.message ?? '';
@@ -87,11 +100,7 @@ describe('a ring scales from three members to five, and back', () => {
     await patch({ repairEvery: 0 });
     await settles(3);
     assert.deepEqual(commands(from).slice(0, 6), inTurn('repair', [1, 2, 3]));
-    for (const { metadata } of pods())
-      await until(
-        `${metadata.name} has all`,
-        async () => (await mebibytesOf(metadata.name)) >= mebibytes - 1,
-      );
+    await assertEachHasAllRows();
     await servesAll();
   });
 
@@ -119,6 +128,7 @@ describe('a ring scales from three members to five, and back', () => {
     assert.deepEqual(commands(from), inTurn('cleanup', [1, 2, 3, 4]));
     for (const member of ['ring-1', 'ring-2'])
       await until(`${member} has less`, async () => (await mebibytesOf(member)) < 0.8 * mebibytes);
+    await assertEachHasAllRows();
     await servesAll();
   });
 
@@ -136,6 +146,7 @@ describe('a ring scales from three members to five, and back', () => {
     await limitStreams('ring-1', 0);
     await settles(5);
     assert.deepEqual(await tokensOf('ring-6'), tokens);
+    await assertEachHasAllRows();
     await servesAll();
   });
 
@@ -149,16 +160,7 @@ describe('a ring scales from three members to five, and back', () => {
     await settles(3);
     assert.deepEqual(commands(from), ['ring-5 decommission', 'ring-4 decommission']);
     assert.equal((await ask('ring-1', 'SELECT peer FROM system.peers_v2')).length, 2);
-    for (const { metadata } of pods())
-      await until(
-        `${metadata.name} has all`,
-        async () => (await mebibytesOf(metadata.name)) >= mebibytes - 1,
-      );
-    for (let first = 0; first < rows; first += 64) {
-      const keys = Array.from({ length: 64 }, (_, index) => first + index);
-      const found = await ask('ring-6', `SELECT value FROM bulk.rows WHERE key IN (${keys.join()})`);
-      assert.equal(found.filter(([its]) => textOf(its) === value).length, keys.length);
-    }
+    await assertEachHasAllRows();
     await cluster.finish();
   });
 });
