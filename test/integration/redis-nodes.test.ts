@@ -3,6 +3,7 @@ import { after, test } from 'node:test';
 import { Cluster, Redis } from 'ioredis';
 import { type Connect, connectRedis, type RedisNode } from '../../libs/engines/redis/client/client.ts';
 import { redisError } from '../../libs/engines/redis/errors.ts';
+import { atSource } from '../../libs/engines/redis/source/sessions.ts';
 import { resourceTypes } from '../../libs/kube/object.ts';
 import { dataOf } from '../../libs/members/auth/password.ts';
 import { entriesOf } from '../../libs/members/objects/secret.ts';
@@ -109,6 +110,24 @@ test('a changed setting is applied without a restart, and one that Redis rejects
   specify({ ...size, config });
   await passUntil(isHealthy);
   assert.deepEqual(uids(), before);
+});
+
+test('a node at maxclients is busy, and not unreachable', async (t) => {
+  const [{ ip } = assert.fail('no node runs')] = node.running();
+  const own = new Redis({ host: ip });
+  t.after(() => own.config('SET', 'maxclients', 10_000).finally(() => own.disconnect()));
+  await own.config('SET', 'maxclients', 1);
+  // The server closes the connection at once, which races with the client's handshake.
+  for (let attempt = 0; attempt < 20; attempt++) {
+    const { signal } = t;
+    const member = connectRedis(ip, { timeoutMs: 30_000, signal, password: 'any' });
+    await assert.rejects(member.look().finally(member.close), { code: 'REDIS_TOO_BUSY' });
+    const source = { server: { host: ip, port: 6379, password: 'any' } };
+    await assert.rejects(
+      atSource(source, ({ call }) => call('PING')),
+      { code: 'REDIS_TOO_BUSY' },
+    );
+  }
 });
 
 test('all nodes come back at new addresses at once, and find each other', async () => {

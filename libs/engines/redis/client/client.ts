@@ -142,6 +142,7 @@ export const connectRedis: Connect = (ip, { timeoutMs, signal, username, passwor
     maxRetriesPerRequest: 0,
     // At maxclients, the server sends an error and closes. A second write would fail before the error is read.
     disableClientInfo: true,
+    maintNotifications: 'disabled',
   });
   shortenReadyCheck(redis);
   // An error reply during the handshake closes the connection, and commands see only the close.

@@ -112,22 +112,21 @@ export async function connect(options: SessionOptions, signal: AbortSignal): Pro
       throw errorOf(safe, `${what} ${options.host}`);
     };
   signal.addEventListener('abort', () => redis.disconnect());
-  /** The commands of one turn share a system call. */
-  function corked(): Redis {
-    redis.stream.cork();
-    process.nextTick(() => redis.stream.uncork());
-    return redis;
-  }
+  // The commands of one turn share a system call. That includes the handshake: at maxclients, the server sends an error and
+  // closes, and a second write would fail before the error is read.
+  const send = redis.sendCommand.bind(redis);
+  redis.sendCommand = (...command) => {
+    const { stream } = redis;
+    stream.cork();
+    process.nextTick(() => stream.uncork());
+    return send(...command);
+  };
   await redis.connect().catch(failing('connecting to'));
   return {
     call: <Reply>(command: string, ...args: (string | number | Buffer)[]) =>
-      corked()
-        .call(command, ...args)
-        .catch(failing(`${command} on`)) as Promise<Reply>,
+      redis.call(command, ...args).catch(failing(`${command} on`)) as Promise<Reply>,
     callBuffer: <Reply>(command: string, ...args: (string | number | Buffer)[]) =>
-      corked()
-        .callBuffer(command, ...args)
-        .catch(failing(`${command} on`)) as Promise<Reply>,
+      redis.callBuffer(command, ...args).catch(failing(`${command} on`)) as Promise<Reply>,
     socket: redis.stream,
   };
 }
