@@ -177,6 +177,28 @@ test('an attempt resumes where a lost one ended, and outlasts a cut connection',
   assert.deepEqual([written.length, new Set(written).size, chunks().length], [3, 2, 4]);
 });
 
+test('equal chunks do not overwrite an object while it is verified', async (t) => {
+  const { store, backUp } = destination(t);
+  const journal = Buffer.alloc(16 << 20);
+  const [unverified, overwritten] = [new Set<string>(), [] as string[]];
+  const watching: Store = {
+    ...store,
+    write(name, source, signal) {
+      if (unverified.has(name)) overwritten.push(name);
+      if (name.endsWith('.zst')) unverified.add(name);
+      return store.write(name, source, signal);
+    },
+    async read(name, signal) {
+      const content = await store.read(name, signal);
+      unverified.delete(name);
+      return content;
+    },
+  };
+  const { restored } = await backUp('data.tar', tarOf({ journal }), { store: watching });
+  assert.deepEqual(overwritten, []);
+  assert.ok((await restored('data/journal')).equals(journal));
+});
+
 test('a backup replaces the chunks of earlier ones that are damaged or gone', async (t) => {
   const { backUp, chunks } = destination(t);
   const archive = tarOf({ one: rows(7, 1), two: rows(8, 1) });

@@ -173,6 +173,12 @@ function unlessUnusable(error: unknown): undefined {
 }
 
 /**
+ * The uploads of one backup that are under way, by the object's name. Equal chunks, such as those of an empty journal, share one.
+ * Some S3 servers return a part of an object while it is overwritten, so a second upload would fail the verification of the first.
+ */
+export type Uploads = Map<string, Promise<number>>;
+
+/**
  * Stores a chunk, as a patch to the `similar` one if that is much smaller. Whatever the result needs has been read
  * from the store and compared, also if an earlier backup or attempt wrote it. Frees `data`.
  */
@@ -180,6 +186,7 @@ export async function writeChunk(
   place: ChunkPlace,
   data: Buffer,
   similar: Chain | undefined,
+  uploads: Uploads = new Map(),
 ): Promise<{ chain: Chain; storedBytes: number }> {
   const { store, cipher, signal } = place;
   const id = await computing(() => idOf(data, cipher));
@@ -199,9 +206,14 @@ export async function writeChunk(
     return read.storedBytes;
   }
   if (similar && (await verifiedBytes(packed).catch(unlessUnusable))) return { chain, storedBytes: 0 };
+  const equal = uploads.get(name);
+  if (equal !== undefined) return equal.then(() => ({ chain, storedBytes: 0 }));
   const content = () => (cipher ? streamOf(packed).pipe(cipher.encrypt()) : streamOf(packed));
-  await retrying(signal, () => store.write(name, content(), signal));
-  return { chain, storedBytes: await verifiedBytes(packed) };
+  const upload = retrying(signal, () => store.write(name, content(), signal)).then(() =>
+    verifiedBytes(packed),
+  );
+  uploads.set(name, upload);
+  return { chain, storedBytes: await upload.finally(() => uploads.delete(name)) };
 }
 
 /** The object to store, unless the `known` chain has the data. It has been decompressed again and compared. */

@@ -9,7 +9,7 @@ import { concurrency, inOrder, semaphore } from '../concurrency.ts';
 import { attemptsIn, firstComplete, readManifest } from '../manifests.ts';
 import { chunksOf, maxChunkBytes } from './cut.ts';
 import { type IndexWriter, indexWriter } from './index-files.ts';
-import { type Chain, type ChunkPlace, keyIdOf, writeChunk } from './objects.ts';
+import { type Chain, type ChunkPlace, keyIdOf, type Uploads, writeChunk } from './objects.ts';
 import { allLines, chunkFolder } from './read.ts';
 
 /** Bounds the memory: 2 TiB of chunks. Later chunks are still shared if they are unchanged, but get no patches. */
@@ -76,6 +76,7 @@ export async function writeParts(
 ): Promise<Written> {
   const isIncremental = similar !== undefined;
   const chunks = { ...place, folder: chunkFolder(place.folder, isIncremental) };
+  const uploads: Uploads = new Map();
   const failed = new AbortController();
   const signal = AbortSignal.any([place.signal, failed.signal]);
   // Encryption needs more copies of each chunk.
@@ -107,7 +108,9 @@ export async function writeParts(
   async function write(group: typeof sources, into: IndexWriter): Promise<IndexWriter> {
     // Memory is the limit. This window is wider, so that one slow request holds up no others.
     const lines = inOrder(chunksIn(group), 64 * concurrency, async ({ key, data, part, release }) => {
-      const stored = await writeChunk(chunks, data, chainIn(similar, key)).catch(fail).finally(release);
+      const stored = await writeChunk(chunks, data, chainIn(similar, key), uploads)
+        .catch(fail)
+        .finally(release);
       storedBytes += stored.storedBytes;
       return { key, part, chain: stored.chain };
     });
