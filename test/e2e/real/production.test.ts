@@ -54,8 +54,8 @@ after(() => rmSync(cwd, { recursive: true }));
 
 const run = (command: string): Promise<string> => runAsWritten(command, cwd, stage.kubeconfigPath);
 
-// Each requests memory and CPU as in production, and its restore test as much again.
-describe('production manifests', { concurrency: 2, skip }, () => {
+// Each requests memory and CPU as in production, and its restore test as much again. Two at once starve each other on two cores.
+describe('production manifests', { concurrency: 1, skip }, () => {
   for (const [engine, lifecycle] of chosenLifecycles().filter(([name, each]) => name === each.engine))
     describe(engine, { concurrency: 1 }, () => {
       const objects = objectsIn(readFileSync(`deploy/examples/production/${engine}.yaml`, 'utf8'));
