@@ -65,7 +65,7 @@ export function describeFailure(error: unknown, signal: AbortSignal): NonNullabl
   return { ...describeError(error), ...(hasOwnHelp(error) && { help: error.help }) };
 }
 
-/** Readers of a record look the other errors' help up in the catalogue. */
+/** A record stores an error's help only if its readers would not find that text in the catalogue. */
 const hasOwnHelp = (error: unknown): error is QuorateError =>
   error instanceof QuorateError &&
   !(error.code in catalogue && catalogue[error.code as ErrorCode].help === error.help);

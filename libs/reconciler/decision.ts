@@ -221,7 +221,7 @@ export const decisionSchema = z
         help: z
           .string()
           .optional()
-          .describe('Suggested remedy, if the error code has none in the catalogue, or another.'),
+          .describe('Suggested remedy, unless it is the one in the error catalogue.'),
       })
       .optional()
       .describe('Why the reconcile ended early: what could not be read or planned, or which step failed.'),
