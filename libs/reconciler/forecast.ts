@@ -54,8 +54,8 @@ export interface ForecastStep {
 const restMs = 60_000;
 /** A pod that waits for an object that does not exist is given up only after minutes. */
 const restWhileStuckMs = 6 * 60_000;
-/** While clients get time to change to TLS or from it, nothing happens for minutes. So the simulation plans less often. */
-const ticksWhileClientsTurn = 20;
+/** Nothing happens for minutes while such a pod waits, or while clients change to TLS or from it. So the simulation plans less often. */
+const ticksOfLongWait = 20;
 /** A simulation that has not converged by then never will. */
 const longestMs = 20 * 60_000;
 
@@ -157,7 +157,8 @@ async function runToRest<Spec, Facts>(
         ...(window && { window }),
       };
     }
-    for (let ticks = awaitsClients ? ticksWhileClientsTurn : 1; ticks > 0; ticks--) simulation.tick();
+    const isLongWait = awaitsClients || simulation.nowMs() - busyMs >= restMs;
+    for (let ticks = isLongWait ? ticksOfLongWait : 1; ticks > 0; ticks--) simulation.tick();
     await giveWay?.();
   }
 }
