@@ -36,8 +36,13 @@ export async function baseBackupOf(
   const { items } = await kube.list(backupType, { namespace: key.namespace, signal });
   const whose = type && (await kube.get(type, key.namespace, cluster.name, signal));
   const place = ((whose?.['spec'] ?? {}) as { backup?: Partial<BackupDestination> }).backup;
-  const bases = basesFor(completeBackups(items, cluster, place), Date.parse(at));
-  return (await newestOf(bases, holdersIn(context)))?.name;
+  const [complete, atMs] = [completeBackups(items, cluster, place), Date.parse(at)];
+  const bases = basesFor(complete, atMs);
+  // The cluster or its spec.backup is gone, so the archive may be in any destination. The Restore's pod checks that before any change.
+  const possible = place
+    ? []
+    : complete.filter(({ isDump, endedAt }) => !isDump && Date.parse(endedAt) <= atMs);
+  return (await newestOf(bases.length > 0 ? bases : possible, holdersIn(context)))?.name;
 }
 
 /** Adds the backup's VolumeSnapshots, or why the backup cannot be restored. */

@@ -90,7 +90,7 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
     const name = spec.backup ?? (of && at && (await baseBackupOf(of, at, typeOf(of.kind), context)));
     if (!name)
       return {
-        missing: `no backup of ${of?.kind} ${of?.name} was complete by ${at}`,
+        missing: `no backup of ${of?.kind} ${of?.name} on which the archive can be replayed was complete by ${at}`,
         action: 'choose a later time: "kubectl get backups" lists the backups',
       };
     const backup = await kube.get(backupType, key.namespace, name, signal);

@@ -87,6 +87,7 @@ async function after(backups: (typeof states)[number][], to: object = bucket, un
   return {
     ...recoveryOf(world).recovery,
     condition: (type: string) => conditions.find((each) => each.type === type) ?? assert.fail(type),
+    removeSpecBackup: () => kube.put(resourceTypeOf(rules.resource), { ...resource, spec: {} }),
     async accepts(spec: object): Promise<boolean> {
       const restore = { ...resource, spec: { ...spec, cluster: { name: 'copy' } } };
       const { source } = await restores.observe({ key, kube, resource: restore, signal });
@@ -110,6 +111,15 @@ test('the status promises exactly what a Restore accepts, whatever has become of
     // Its files are still there, for a Restore with `from`.
     if (backups[2] !== 'no resource') assert.equal(condition('BackedUp').status === 'True', accepted[2]);
   }
+});
+
+test('without spec.backup, PITR can start from a backup that names its own destination', async () => {
+  const { accepts, removeSpecBackup } = await after(['other bucket']);
+  const acceptsAfter = (hours: number) =>
+    accepts({ of: { kind, name }, at: isoSeconds(archivedSinceMs + hours * hourMs) });
+  assert.equal(await acceptsAfter(2), false);
+  removeSpecBackup();
+  assert.deepEqual([await acceptsAfter(0.5), await acceptsAfter(2)], [false, true]);
 });
 
 test('without its VolumeSnapshots a cluster is not backed up, and the status names one', async () => {

@@ -63,6 +63,7 @@ export interface CompleteBackup extends Pick<BackupSource, 'to' | 'folder'> {
   name: string;
   /** PITR can target this time, or a later one. */
   endedAt: string;
+  isDump: boolean;
   /** It has the cluster's own destination and key, and is no dump, so a restore can replay the archive on it. */
   isBesideArchive: boolean;
 }
@@ -79,11 +80,12 @@ export function completeBackups(
     const isOfIt = spec.cluster.kind === kind && spec.cluster.name === name && spec.member === undefined;
     if (!isOfIt || !state?.ended?.complete) return [];
     const { to, folder, ended } = state;
+    const isDump = ended.complete?.isDump === true;
     const isBesideArchive =
-      !ended.complete?.isDump &&
+      !isDump &&
       (spec.to === undefined || isDeepStrictEqual(spec.to, place?.to)) &&
       (spec.encryption === undefined || isDeepStrictEqual(spec.encryption, place?.encryption));
-    return [{ name: backup.metadata.name, to, folder, endedAt: ended.at, isBesideArchive }];
+    return [{ name: backup.metadata.name, to, folder, endedAt: ended.at, isDump, isBesideArchive }];
   });
   return found.sort((a, b) => (a.endedAt < b.endedAt ? -1 : 1));
 }
