@@ -48,6 +48,7 @@ test('a pod problem is reported with the Kubernetes message and a remedy', () =>
       'CrashLoopBackOff (exit code 1: bad flag)',
       /has failed.*bad flag.*kubectl -n default logs/,
     ],
+    ['ContainerFailing', 'ended (exit code 137: OOMKilled)', /OOMKilled.*can do: raise the memory limit/],
     [
       'PodFailed',
       'Evicted: The node was low on resource: memory',

@@ -205,6 +205,12 @@ test('a member waits for its init containers, and no longer', () => {
   assert.equal(podFact(pod(status({ state: { running: {} } }))).hindrance, null);
 });
 
+test('an OOM kill is named, and not the last line of the log', () => {
+  const terminated = { exitCode: 137, reason: 'OOMKilled', message: 'Connection ended\n' };
+  const { hindrance } = podFact(pod(waiting('CrashLoopBackOff', '', { terminated })));
+  assert.equal(hindrance?.words, 'CrashLoopBackOff (exit code 137: OOMKilled)');
+});
+
 test('a JSON log is read like a text log', () => {
   const endedWith = (...entries: object[]) => {
     const message = entries

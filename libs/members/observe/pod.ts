@@ -352,8 +352,9 @@ function withDiskError(
 /** A Java stack frame, which follows the actual message. */
 const isFrame = (line: string): boolean => /^\s+(at |\.\.\. \d+ )/.test(line);
 
-/** The last meaningful line, or the line that reports a full disk if there is one. */
-function endOf({ exitCode, message }: Terminated): string {
+/** The last meaningful line, or the line that reports a full disk if there is one. The log says nothing of an OOM kill. */
+function endOf({ exitCode, reason, message }: Terminated): string {
+  if (reason === 'OOMKilled') return `exit code ${exitCode}: ${reason}`;
   const lines = plainLog(message).trim().split('\n');
   const telling = lines.findLast((line) => tellsOfFullDisk(line)) ?? lines.findLast((line) => !isFrame(line));
   return `exit code ${exitCode}: ${telling?.slice(0, 300) ?? ''}`;

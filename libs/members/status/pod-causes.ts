@@ -139,6 +139,8 @@ function podCause(world: World, pod: PodFact): Cause[] {
     ];
   if (hindrance.lacksPermission)
     return [{ reason, object: pod.name, problem, action: permissionRemedy(world), sinceMs }];
+  if (hindrance.words.endsWith(': OOMKilled)'))
+    return [{ reason, object: pod.name, problem, action: memoryRemedy, sinceMs }];
   if (hindrance.isCleanRestart) return [];
   return [{ reason, object: pod.name, problem, action: actionFor(world, reason), sinceMs }];
 }
@@ -228,6 +230,9 @@ function describeUnusable(node: NodeFact | null): string {
 
 /** A quoted message without its full stop, so that it fits into a sentence. */
 export const plain = (words: string): string => words.trim().replace(/\.$/, '');
+
+const memoryRemedy =
+  'raise the memory limit in the spec, or lower the settings that make the database use memory';
 
 const problems: Record<Problem['reason'], string> = {
   Unschedulable: 'its pod cannot be scheduled',
