@@ -357,7 +357,7 @@ function endOf({ exitCode, reason, message }: Terminated): string {
   if (reason === 'OOMKilled') return `exit code ${exitCode}: ${reason}`;
   const lines = plainLog(message).trim().split('\n');
   const telling = lines.findLast((line) => tellsOfFullDisk(line)) ?? lines.findLast((line) => !isFrame(line));
-  return `exit code ${exitCode}: ${telling?.slice(0, 300) ?? ''}`;
+  return `exit code ${exitCode}: ${telling?.slice(0, 300) || 'no message'}`;
 }
 
 /** Reasons for which a kubelet has no image to run, from its `images` package. */
