@@ -122,7 +122,7 @@ test('a node at maxclients is busy, and not unreachable', async (t) => {
     const { signal } = t;
     const member = connectRedis(ip, { timeoutMs: 30_000, signal, password: 'any' });
     await assert.rejects(member.look().finally(member.close), { code: 'REDIS_TOO_BUSY' });
-    const source = { server: { host: ip, port: 6379, password: 'any' } };
+    const source = { server: { host: ip, port: 6379, username: undefined, password: 'any', tls: undefined } };
     await assert.rejects(
       atSource(source, ({ call }) => call('PING')),
       { code: 'REDIS_TOO_BUSY' },
