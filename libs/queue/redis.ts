@@ -3,6 +3,7 @@ import { Redis, type RedisOptions } from 'ioredis';
 import { messageOf, QuorateError } from '../errors/catalogue.ts';
 import type { ServerAccess } from '../service/access.ts';
 import { backoffMs } from '../service/backoff.ts';
+import { writeTogether } from '../service/write-together.ts';
 
 /** One queue per Kubernetes cluster, so that an unreachable one delays no other. */
 export function queueName(kube: string): string {
@@ -84,20 +85,6 @@ export function openRedis(
   redis.on('ready', () => on.up());
   writeTogether(redis);
   return redis;
-}
-
-/** Batches the commands of one event loop tick into one socket write. */
-function writeTogether(redis: Redis): void {
-  const send = redis.sendCommand.bind(redis);
-  redis.sendCommand = (...command) => {
-    // There is none before the first connection.
-    const socket = redis.stream as Redis['stream'] | undefined;
-    if (socket?.writableCorked === 0) {
-      socket.cork();
-      setImmediate(() => socket.uncork());
-    }
-    return send(...command);
-  };
 }
 
 /** The library would prefer the URL's credentials to the configured ones. */

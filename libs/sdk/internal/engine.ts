@@ -44,5 +44,6 @@ export type * from '../../reconciler/partial.ts';
 export { withoutSecrets } from '../../reconciler/quoted-secrets.ts';
 export { withReadLimit } from '../../reconciler/read-limit.ts';
 export { currentTimers } from '../../reconciler/timers.ts';
+export { writeTogether } from '../../service/write-together.ts';
 export * from '../engine.ts';
 export * from './plan.ts';

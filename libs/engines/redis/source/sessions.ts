@@ -8,6 +8,7 @@ import {
   type SourceLink,
   type SourceServer,
   sourceTls,
+  writeTogether,
 } from '../../../sdk/internal/engine.ts';
 import { ownClientName } from '../client/client-sessions.ts';
 import { errorOf, redisError } from '../errors.ts';
@@ -112,15 +113,8 @@ export async function connect(options: SessionOptions, signal: AbortSignal): Pro
       throw errorOf(safe, `${what} ${options.host}`);
     };
   signal.addEventListener('abort', () => redis.disconnect());
-  // The commands of one turn share a system call. That includes the handshake: at maxclients, the server sends an error and
-  // closes, and a second write would fail before the error is read.
-  const send = redis.sendCommand.bind(redis);
-  redis.sendCommand = (...command) => {
-    const { stream } = redis;
-    stream.cork();
-    process.nextTick(() => stream.uncork());
-    return send(...command);
-  };
+  // At maxclients, the server sends an error and closes. A second write of the handshake would fail before the error is read.
+  writeTogether(redis);
   await redis.connect().catch(failing('connecting to'));
   return {
     call: <Reply>(command: string, ...args: (string | number | Buffer)[]) =>
