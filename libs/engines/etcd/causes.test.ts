@@ -48,7 +48,6 @@ test('a pod problem is reported with the Kubernetes message and a remedy', () =>
       'CrashLoopBackOff (exit code 1: bad flag)',
       /has failed.*bad flag.*kubectl -n default logs/,
     ],
-    ['ContainerFailing', 'ended (exit code 137: OOMKilled)', /OOMKilled.*can do: raise the memory limit/],
     [
       'PodFailed',
       'Evicted: The node was low on resource: memory',
@@ -61,6 +60,13 @@ test('a pod problem is reported with the Kubernetes message and a remedy', () =>
     assert.match(condition.message, /^example-3: /);
     assert.match(condition.message, text);
   }
+});
+
+test('an OOM kill points to the memory limit', () => {
+  const killed = waitingContainer(3, 'ContainerFailing', 'ended (exit code 137: OOMKilled)', {
+    lacksMemory: true,
+  });
+  assert.match(degraded(withThird(killed)).message, /OOMKilled.*can do: raise the memory limit/);
 });
 
 test('a member that exits on a full disk points to the PVC size field', () => {

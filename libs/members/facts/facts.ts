@@ -336,6 +336,8 @@ export interface Problem {
   failedRunSinceMs?: number;
   /** The termination message reports a file that the member may not open. */
   lacksPermission?: true;
+  /** The container was OOMKilled. */
+  lacksMemory?: true;
   /** The member or its kubelet reports a failed volume, in these words. */
   diskError?: string;
   sinceMs: number;

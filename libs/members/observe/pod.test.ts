@@ -209,6 +209,12 @@ test('an OOM kill is named, and not the last line of the log', () => {
   const terminated = { exitCode: 137, reason: 'OOMKilled', message: 'Connection ended\n' };
   const { hindrance } = podFact(pod(waiting('CrashLoopBackOff', '', { terminated })));
   assert.equal(hindrance?.words, 'CrashLoopBackOff (exit code 137: OOMKilled)');
+  assert.equal(hindrance?.lacksMemory, true);
+  const onFullDisk = { terminated: { ...terminated, message: 'No space left on device\n' } };
+  assert.match(
+    podFact(pod(waiting('CrashLoopBackOff', '', onFullDisk))).hindrance?.words ?? '',
+    /No space left/,
+  );
 });
 
 test('a JSON log is read like a text log', () => {

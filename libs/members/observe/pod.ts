@@ -352,11 +352,12 @@ function withDiskError(
 /** A Java stack frame, which follows the actual message. */
 const isFrame = (line: string): boolean => /^\s+(at |\.\.\. \d+ )/.test(line);
 
-/** The last meaningful line, or the line that reports a full disk if there is one. The log says nothing of an OOM kill. */
+/** The line that reports a full disk, or else an OOM kill, of which the log says nothing, or else the last meaningful line. */
 function endOf({ exitCode, reason, message }: Terminated): string {
-  if (reason === 'OOMKilled') return `exit code ${exitCode}: ${reason}`;
   const lines = plainLog(message).trim().split('\n');
-  const telling = lines.findLast((line) => tellsOfFullDisk(line)) ?? lines.findLast((line) => !isFrame(line));
+  const telling =
+    lines.findLast((line) => tellsOfFullDisk(line)) ??
+    (reason === 'OOMKilled' ? reason : lines.findLast((line) => !isFrame(line)));
   return `exit code ${exitCode}: ${telling?.slice(0, 300) || 'no message'}`;
 }
 
@@ -423,6 +424,7 @@ function problemOf(
         container?.restartCount === (running ? 1 : 0) && { isCleanRestart: true }),
       ...(tellsOfFullDisk(ended.message) && { lacksRoom: true, failedRunSinceMs: timeOf(ended.startedAt) }),
       ...(permissionError.test(ended.message ?? '') && { lacksPermission: true }),
+      ...(ended.reason === 'OOMKilled' && { lacksMemory: true }),
     };
   }
   if (waiting?.reason === undefined || isBeginning(waiting.reason)) return null;

@@ -137,10 +137,9 @@ function podCause(world: World, pod: PodFact): Cause[] {
     return [
       { reason: 'DiskFull', object: pod.name, problem, action: diskFullRemedy(world, pod.name), sinceMs },
     ];
+  if (hindrance.lacksMemory) return [{ reason, object: pod.name, problem, action: memoryRemedy, sinceMs }];
   if (hindrance.lacksPermission)
     return [{ reason, object: pod.name, problem, action: permissionRemedy(world), sinceMs }];
-  if (hindrance.words.endsWith(': OOMKilled)'))
-    return [{ reason, object: pod.name, problem, action: memoryRemedy, sinceMs }];
   if (hindrance.isCleanRestart) return [];
   return [{ reason, object: pod.name, problem, action: actionFor(world, reason), sinceMs }];
 }
