@@ -36,12 +36,13 @@ export async function baseBackupOf(
   const { items } = await kube.list(backupType, { namespace: key.namespace, signal });
   const whose = type && (await kube.get(type, key.namespace, cluster.name, signal));
   const place = ((whose?.['spec'] ?? {}) as { backup?: Partial<BackupDestination> }).backup;
-  const [complete, atMs] = [completeBackups(items, cluster, place), Date.parse(at)];
-  const bases = basesFor(complete, atMs);
-  // The cluster or its spec.backup is gone, so the archive may be in any destination. The Restore's pod checks that before any change.
-  const possible = place
-    ? []
-    : complete.filter(({ isDump, endedAt }) => !isDump && Date.parse(endedAt) <= atMs);
+  const earlier = completeBackups(items, cluster, place).filter(
+    ({ endedAt }) => Date.parse(endedAt) <= Date.parse(at),
+  );
+  const bases = basesFor(earlier);
+  // Without spec.backup, the archive may be in any destination. A backup that is known to be beside the archive comes first,
+  // even an older one. Any other is a guess, which the Restore's pod checks before it changes anything.
+  const possible = place ? [] : earlier.filter(({ isDump }) => !isDump);
   return (await newestOf(bases.length > 0 ? bases : possible, holdersIn(context)))?.name;
 }
 

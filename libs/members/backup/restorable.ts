@@ -106,6 +106,6 @@ export const newestOf = async (
 ): Promise<CompleteBackup | undefined> =>
   (await firstRestorable(backups.toReversed(), holders)) ?? backups.at(-1);
 
-/** Those from which the archive can be replayed up to this time. Pure. */
-export const basesFor = (backups: CompleteBackup[], atMs = Number.POSITIVE_INFINITY): CompleteBackup[] =>
-  backups.filter(({ isBesideArchive, endedAt }) => isBesideArchive && Date.parse(endedAt) <= atMs);
+/** Those on which the archive can be replayed. Pure. */
+export const basesFor = (backups: CompleteBackup[]): CompleteBackup[] =>
+  backups.filter(({ isBesideArchive }) => isBesideArchive);
