@@ -63,6 +63,12 @@ async function plan(edit: object): Promise<unknown> {
   const dryKube = createMemoryKube();
   dryKube.put(resourceTypeOf(engine.resource), structuredClone(resource));
   const object = { ...resource, spec: { ...(resource['spec'] as object), ...edit } };
-  const looking = { kube: node.kube, dryKube, now: node.nowMs, signal: new AbortController().signal };
+  const looking = {
+    kube: node.kube,
+    dryKube,
+    now: node.nowMs,
+    signal: new AbortController().signal,
+    maxCpuSeconds: Infinity,
+  };
   return forecastEdit(looking, { engine: engine as Engine, key, object });
 }

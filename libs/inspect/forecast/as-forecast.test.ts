@@ -25,7 +25,7 @@ async function shownEdit() {
   const object = { ...resource, spec: { ...(resource['spec'] as object), size: 5 }, status: { size: 3 } };
   const manifest = { engine: { ...engine, observe: looked } as Engine, key, object };
   const { signal } = new AbortController();
-  const looking = { kube, dryKube, now, signal };
+  const looking = { kube, dryKube, now, signal, maxCpuSeconds: Infinity };
   const shown = await forecastEdit(looking, manifest);
   const before = kube.writes.length;
   return {

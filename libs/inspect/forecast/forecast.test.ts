@@ -29,7 +29,10 @@ async function forecastOf(...looks: string[][]) {
   };
   const manifest = { engine: { ...engine, observe: looking } as Engine, key, object };
   const { signal } = new AbortController();
-  const { forecast, notes } = await forecastEdit({ kube, dryKube: kube, now, signal }, manifest);
+  const { forecast, notes } = await forecastEdit(
+    { kube, dryKube: kube, now, signal, maxCpuSeconds: Infinity },
+    manifest,
+  );
   return { away: forecast.margin?.away, notes, looked };
 }
 
@@ -66,7 +69,10 @@ async function stepsFor({ engine, node, nowMs, settle }: Actions, edit: object) 
   const object = { ...present, spec: { ...(present['spec'] as object), ...edit } };
   const key = { engine: engine.name, namespace, name };
   const { signal } = new AbortController();
-  const { forecast } = await forecastEdit({ kube, dryKube, now: nowMs, signal }, { engine, key, object });
+  const { forecast } = await forecastEdit(
+    { kube, dryKube, now: nowMs, signal, maxCpuSeconds: Infinity },
+    { engine, key, object },
+  );
   assert.deepEqual([forecast.end, forecast.reason], ['rests', 'Healthy'], forecast.message);
   return (step: string) => forecast.steps.flatMap((each) => (each.step === step ? [each.subject ?? ''] : []));
 }

@@ -67,6 +67,8 @@ export interface ForecastContext {
   dryKube: Kube;
   now: () => number;
   signal: AbortSignal;
+  /** How much CPU time the simulation may take. The default is enough for a few hundred members. */
+  maxCpuSeconds?: number;
 }
 
 /** Observes the cluster, then simulates it with the edited spec. Changes nothing. */
@@ -180,7 +182,7 @@ async function simulateEdit(looking: ForecastContext, edited: Edit): Promise<Edi
     : await forecast(
         { ...engine, simulate },
         { spec, resource, facts, objects, nowMs, settings, missing, ...dryRuns },
-        withinLimit(signal),
+        withinLimit(looking),
         present && changesVersion(changes) ? decide(engine, given(present)).spec : undefined,
       );
   if (!found) throw new QuorateError('PLAN_UNFORESEEN', plan.message);
@@ -220,18 +222,15 @@ function ownedStorage({ claims, pods }: Partial<Facts>): Pick<EditForecast, 'sto
 const changesVersion = (changes: readonly Difference[]): boolean =>
   changes.some(({ path }) => /version$/i.test(String(path[1])));
 
-/** CPU time limit of a forecast. It is enough for a few hundred members. */
-const maxSeconds = 10;
-
 /** Yields to the event loop between simulation ticks, and enforces the time limit. */
-function withinLimit(signal: AbortSignal): () => Promise<void> {
+function withinLimit({ signal, maxCpuSeconds = 10 }: ForecastContext): () => Promise<void> {
   const before = process.threadCpuUsage();
   return async () => {
     await setImmediate(undefined, { signal });
-    if (process.threadCpuUsage(before).user > maxSeconds * 1e6)
+    if (process.threadCpuUsage(before).user > maxCpuSeconds * 1e6)
       throw new QuorateError(
         'PLAN_UNFORESEEN',
-        `it takes more than ${maxSeconds} s to simulate; kubectl apply needs no plan`,
+        `it takes more than ${maxCpuSeconds} s to simulate; kubectl apply needs no plan`,
       );
   };
 }

@@ -37,7 +37,7 @@ function planOf(
   const object = { ...present, spec: mergePatch(present['spec'], edit) };
   const { signal } = new AbortController();
   return forecastEdit(
-    { kube, dryKube, now: cluster.node.nowMs, signal },
+    { kube, dryKube, now: cluster.node.nowMs, signal, maxCpuSeconds: Infinity },
     { engine, key: cluster.key, object, companions },
   );
 }

@@ -24,7 +24,13 @@ describe('plan shows the steps for the resources in a file, and what each would 
     });
     const refuse = () => Promise.reject(new QuorateError('KUBE_FORBIDDEN', 'a dry run'));
     const dryKube = { ...node.kube, patch: refuse, create: refuse };
-    const looking = { kube: node.kube, dryKube, now: node.nowMs, signal: new AbortController().signal };
+    const looking = {
+      kube: node.kube,
+      dryKube,
+      now: node.nowMs,
+      signal: new AbortController().signal,
+      maxCpuSeconds: Infinity,
+    };
     const writes = node.kube.writes.length;
     const found = await forecastEdit(looking, {
       engine: withTenantResources(engine),

@@ -22,7 +22,13 @@ async function forecastOf({ engine, node, nowMs }: ReturnType<typeof simulated>,
   dryKube.put(type, structuredClone(present));
   const object = { ...present, spec: mergePatch(present['spec'], edit) };
   const key = { engine: engine.name, namespace: 'default', name: present.metadata.name };
-  const looking = { kube: node.kube, dryKube, now: nowMs, signal: new AbortController().signal };
+  const looking = {
+    kube: node.kube,
+    dryKube,
+    now: nowMs,
+    signal: new AbortController().signal,
+    maxCpuSeconds: Infinity,
+  };
   return forecastEdit(looking, { engine, key, object });
 }
 
@@ -124,7 +130,13 @@ for (const name of ['postgres', 'mongodb', 'redis with one shard', 'kafka'] as c
 
 async function summaryOfDeletion({ engine, node, nowMs }: ReturnType<typeof simulated>) {
   const { signal } = new AbortController();
-  const looking = { kube: node.kube, dryKube: createMemoryKube(), now: nowMs, signal };
+  const looking = {
+    kube: node.kube,
+    dryKube: createMemoryKube(),
+    now: nowMs,
+    signal,
+    maxCpuSeconds: Infinity,
+  };
   const key = { engine: engine.name, namespace: 'default', name: 'example' };
   const summary = summaryOf(await forecastDeletion(looking, engine, key));
   return Object.fromEntries(summary.map(({ label, text }) => [label, text]));
