@@ -46,7 +46,7 @@ export function checkSource(link: SourceLink): Promise<SourceCheck> {
       ...(link.adoption
         ? []
         : [`ACL users and passwords${names && ` (${names})`}: set spec.password and spec.users`]),
-      'server settings, and scripts that were loaded with SCRIPT LOAD',
+      `server settings${link.adoption ? ' that spec.config lacks' : ''}, and scripts that were loaded with SCRIPT LOAD`,
     ];
     return { problems, skipped };
   };
