@@ -98,7 +98,8 @@ function reconcileFacts(pass: Reconcile, paint: Paint): string[] {
   const held = blocked && !still;
   return [
     ...lost,
-    ...answerFacts(pass.saw ?? [], paint),
+    // The resource named the members' login, so healthy members may refuse Quorate once it is deleted.
+    ...(reason === 'Deleted' ? [] : answerFacts(pass.saw ?? [], paint)),
     ...(isNews ? [`${paint('cyan', reason)}: ${message}`] : []),
     ...(held
       ? [`${paint('red', 'blocked')}, because ${blocked.rule}${evidenceBeyond(message, blocked)}`]
