@@ -49,7 +49,10 @@ function adoptionPhases(seen: Seen, engine: string, shape: Shape): void {
     until(what, condition, 300_000).catch((cause: unknown) => {
       throw new Error(`${what}: never. ${JSON.stringify([state(), resource()['status']])}`, { cause });
     });
-  const isSettled = () => conditionOf(resource(), 'Ready')?.status === 'True';
+  // A cluster is Ready while a replica still copies the data, and refuses a switchover to that replica.
+  const isSettled = () =>
+    conditionOf(resource(), 'Ready')?.status === 'True' &&
+    conditionOf(resource(), 'Reconciling')?.status === 'False';
   const guarded = () => stage.list('services,secrets,pvc', `quorate.io/adopt-into=${engine}.${name}`);
   const uids = (objects: KubeObject[]) =>
     objects.map(({ metadata }) => [metadata.name, metadata.uid, metadata.deletionTimestamp]);
