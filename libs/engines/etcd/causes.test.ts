@@ -66,7 +66,9 @@ test('an OOM kill points to the memory limit', () => {
   const killed = waitingContainer(3, 'ContainerFailing', 'ended (exit code 137: OOMKilled)', {
     lacksMemory: true,
   });
-  assert.match(degraded(withThird(killed)).message, /OOMKilled.*can do: raise the memory limit/);
+  const { status, reason, message } = degraded(withThird(killed));
+  assert.deepEqual([status, reason], ['True', 'ContainerFailing']);
+  assert.match(message, /^example-3: .*OOMKilled.*can do: raise the memory limit/);
 });
 
 test('a member that exits on a full disk points to the PVC size field', () => {
