@@ -98,8 +98,7 @@ function reconcileFacts(pass: Reconcile, paint: Paint): string[] {
   const held = blocked && !still;
   return [
     ...lost,
-    // The resource named the members' login, so healthy members may refuse Quorate once it is deleted.
-    ...(reason === 'Deleted' ? [] : answerFacts(pass.saw ?? [], paint)),
+    ...answerFacts(pass.saw ?? [], paint),
     ...(isNews ? [`${paint('cyan', reason)}: ${message}`] : []),
     ...(held
       ? [`${paint('red', 'blocked')}, because ${blocked.rule}${evidenceBeyond(message, blocked)}`]

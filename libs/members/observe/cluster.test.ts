@@ -10,8 +10,11 @@ import { observe } from './cluster.ts';
 
 const key = { engine: 'db', namespace: 'default', name: 'example' };
 
-/** The facts of three members with PVCs, after an external change of their objects. */
-function observed(change: (object: KubeObject) => KubeObject) {
+/** The facts of three members with PVCs, after an external change of their objects or of the resource. */
+function observed(
+  change: (object: KubeObject) => KubeObject,
+  changeResource = (resource: KubeObject): KubeObject | undefined => resource,
+) {
   const kube = createMemoryKube();
   const notes = formatState({ seeds: 3, lastNumber: 3, formed: true, version: '1.0.0' });
   const metadata = { namespace: 'default', name: 'example', annotations: { [stateAnnotation]: notes } };
@@ -25,7 +28,7 @@ function observed(change: (object: KubeObject) => KubeObject) {
     kube.put(resourceTypes.pod, change(podOf(number, spec, own)));
     kube.put(resourceTypes.claim, change(claim));
   }
-  const resource = { apiVersion: 'x/v1', kind: type.kind, metadata: { ...metadata, uid } };
+  const resource = changeResource({ apiVersion: 'x/v1', kind: type.kind, metadata: { ...metadata, uid } });
   const questions = { ask: async () => 'an answer', isAnswer: () => true };
   return observe(rules, questions, { key, kube, resource, signal: new AbortController().signal });
 }
@@ -88,4 +91,19 @@ test("an unrelated pod with a member's name is not adopted", async () => {
   });
   const names = pods.ok ? pods.value.map(({ name }) => name) : [];
   assert.deepEqual(names, ['example-1', 'example-3']);
+});
+
+test('the members of a deleted cluster are not queried', async () => {
+  const running = (object: KubeObject): KubeObject =>
+    object.kind === 'Pod' ? { ...object, status: { phase: 'Running', podIP: '10.0.0.1' } } : object;
+  const terminating = (resource: KubeObject): KubeObject => ({
+    ...resource,
+    metadata: { ...resource.metadata, deletionTimestamp: '2026-01-01T00:00:00Z' },
+  });
+  assert.equal(Object.keys((await observed(running)).members).length, 3);
+  for (const deletion of [terminating, () => undefined]) {
+    const { members, pods } = await observed(running, deletion);
+    assert.deepEqual(members, {});
+    assert.equal(pods.ok && pods.value.length, 3);
+  }
 });

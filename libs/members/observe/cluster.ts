@@ -63,7 +63,9 @@ export async function observe<MemberStatus>(
   const ofResource = resource ? resourceFact(rules, resource) : null;
   const isNew = ofResource?.notes.state === 'absent' && factsIn(labelledPods).length === 0;
   const formerPods = isNew ? await formerPodsOf(rules, context) : undefined;
-  const ask = (pods: PodFact[]) => askAll(questions, context, pods);
+  // A deletion needs no answers. And the resource named the members' login, so healthy ones would seem to fail.
+  const isDeleted = ofResource === null || ofResource.deleting;
+  const ask = (pods: PodFact[]) => askAll(questions, context, isDeleted ? [] : pods);
   const answers = await ask(factsIn(labelledPods));
   const lists = Object.values(answers).flatMap((report) => {
     const list = rules.listed?.(report);

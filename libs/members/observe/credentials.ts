@@ -100,8 +100,8 @@ export async function observeWithCredentials<MemberStatus>(
   const published = async () => questions.authority?.(observed.pods.ok ? observed.pods.value : []);
   // Logins must not delay a failover.
   const isWhole = Object.values(observed.members).every(isAnswer);
-  const ips =
-    observed.pods.ok && isWhole ? observed.pods.value.flatMap(({ ip, ready }) => (ready && ip) || []) : [];
+  const answered = observed.pods.ok ? observed.pods.value.filter(({ name }) => name in observed.members) : [];
+  const ips = isWhole ? answered.flatMap(({ ip, ready }) => (ready && ip) || []) : [];
   const refusedOf = async (users: Parameters<RefusedUsers>[1]): Promise<string[]> =>
     (await Promise.all(ips.map((ip) => refusedUsers?.(ip, users, context.signal) ?? []))).flat();
   const isCalm =
