@@ -87,7 +87,6 @@ const isLong = (file: string): boolean => nameOf(file) === 'pages';
 /** They need images, an installation or a quiet machine of their own. */
 const namedOnly = [
   ...adoptions,
-  'smoke',
   'cert-manager',
   'postgres-convert',
   'standby-elsewhere',
