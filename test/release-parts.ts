@@ -54,7 +54,7 @@ export const releaseParts: (Part & { minutes: number })[] = [
   },
   {
     name: 'integration',
-    minutes: 15,
+    minutes: 18,
     about: 'the tests that are too slow for npm test; workers that fail in the middle of a reconcile',
     commands: [
       [node, 'test/console/prepare.ts'],

@@ -15,6 +15,16 @@ const filesOf = (...patterns: string[]): string[] =>
   globSync(patterns).filter((file) => !slowTests.includes(file));
 
 const all: Part[] = [
+  // It starts first, to use the core that the checks leave idle.
+  {
+    name: 'simulation',
+    about: 'random histories of each engine',
+    commands: [nodeTest(2, simulationTests, 1_800_000)],
+    // The first 10 of each engine's 60 histories.
+    env: { RUNS_FACTOR: process.env['RUNS_FACTOR'] ?? String(10 / 60) },
+    isBackground: true,
+    needsOnlyNode: true,
+  },
   {
     name: 'checks',
     about: 'types, lint, format, rules of the project, generated files',
@@ -25,15 +35,6 @@ const all: Part[] = [
       [node, 'test/checks/run.ts'],
       [node, 'deploy/generate.ts', '--check', '--without-helm'],
     ],
-    needsOnlyNode: true,
-  },
-  {
-    name: 'simulation',
-    about: 'random histories of each engine',
-    commands: [nodeTest(2, simulationTests, 1_800_000)],
-    // The first 10 of each engine's 60 histories.
-    env: { RUNS_FACTOR: process.env['RUNS_FACTOR'] ?? String(10 / 60) },
-    isBackground: true,
     needsOnlyNode: true,
   },
   {

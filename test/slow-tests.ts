@@ -1,7 +1,10 @@
 /** Files that are slow and seldom find anything. `npm test` leaves them to the release tests. */
 export const slowTests: string[] = [
   // Sweeps and large inputs. Quicker tests cover single cases.
+  'libs/engines/bad-disks.test.ts',
   'libs/engines/early-requests.test.ts',
+  'libs/engines/images.test.ts',
+  'libs/inspect/forecast/learn.test.ts',
   'libs/inspect/forecast/related.test.ts',
   'services/backup/archive/scale.test.ts',
   'test/faults/input/input.test.ts',
@@ -24,6 +27,7 @@ export const slowTests: string[] = [
   'test/integration/redis-lost-shard.test.ts',
   'test/integration/redis-sentinel.test.ts',
   'test/integration/redis-tls.test.ts',
+  'test/integration/user-code.test.ts',
   // Outside engines under a whole operator. test/compat checks their contract.
   'test/integration/example-engine.test.ts',
   'test/integration/outside-engine.test.ts',
@@ -33,7 +37,9 @@ export const slowTests: string[] = [
   'test/integration/cli-edits.test.ts',
   'test/integration/cli-up-failures.test.ts',
   'test/integration/kubes.test.ts',
+  'test/integration/scope.test.ts',
   'test/integration/traces.test.ts',
+  'test/pipeline/fatal-work.test.ts',
   'test/pipeline/small.test.ts',
   // The smoke test builds and runs the image.
   'test/integration/image.test.ts',
