@@ -44,10 +44,14 @@ const incidentCommands = commandsOf(
   ...['application-hangs', 'slow-queries', 'disk-full'].map((page) => `operations/${page}`),
 ).flatMap((block) => block.split('\n'));
 
-const copyBackCommands = commandsOf('operations/backup-and-pitr', 'engines/mysql');
+const [, restoreTable = assert.fail('the manual has no command that gets a dropped table back')] =
+  /Get a dropped table back \| `(.+?)`/.exec(pageOf('operations/restore-a-table')) ?? [];
 
-/** The client's arguments before a statement. */
-const sqlFlags: Record<string, string[]> = { postgres: ['-tAc'], mysql: ['shop', '-Ne'] };
+/** The manifest's database, and the client's arguments before a statement. */
+const sqlClients: Record<string, { database: string; flags: string[] }> = {
+  postgres: { database: 'app', flags: ['-d', 'app', '-tAc'] },
+  mysql: { database: 'shop', flags: ['shop', '-Ne'] },
+};
 
 const cwd = mkdtempSync(join(tmpdir(), 'quorate-production-'));
 after(() => rmSync(cwd, { recursive: true }));
@@ -83,28 +87,19 @@ describe('production manifests', { concurrency: 1, skip }, () => {
         if ('continuous' in spec.backup) await becomesTrue('BackedUpContinuously');
       });
 
-      if (engine in sqlFlags)
-        phase('a dropped table is copied back as the manual says', async () => {
-          const sql = (text: string) =>
-            quorate(stage, 'shell', name, '--', ...(sqlFlags[engine] ?? []), text);
-          const before = `${name}-before`;
+      const client = sqlClients[engine];
+      if (client)
+        phase('a dropped table comes back as the manual says', async (t) => {
+          const sql = (text: string) => quorate(stage, 'shell', name, '--', ...client.flags, text);
           await sql('CREATE TABLE invoices (id int PRIMARY KEY); INSERT INTO invoices VALUES (7)');
           // Binlog timestamps have a resolution of one second.
-          const at = new Date(Date.now() + 1000);
-          await cluster.until('that time has passed', () => Date.now() > at.getTime() + 1000);
+          const laterMs = Date.now() + 2000;
+          await cluster.until('the drop gets a later timestamp', () => Date.now() > laterMs);
           await sql('DROP TABLE invoices');
-          await quorate(stage, 'restore', name, '--to', before, '--name', before, '--at', at.toISOString());
-          await run(copyBackCommands.find((block) => block.includes(before)) ?? 'false');
-          assert.equal(await sql('SELECT id FROM invoices'), '7\n');
-          await stage.kubectl(
-            'patch',
-            cluster.kind,
-            before,
-            '--type=merge',
-            '-p',
-            '{"spec":{"deletionProtection":false}}',
+          t.diagnostic(
+            await run(restoreTable.replace('shared', name).replace('shop_orders', client.database)),
           );
-          await stage.kubectl('delete', cluster.kind, before, '--wait=false');
+          assert.equal(await sql('SELECT id FROM invoices'), '7\n');
         });
 
       const commands = incidentCommands.filter((line) => RegExp(`(?<!^quorate)[ /]${name}\\b`).test(line));
