@@ -11,7 +11,7 @@ export const linuxTests: string[] = globSync([
   'libs/engines/redis/rules.test.ts',
   'libs/members/scripts/{container-limits,end-if-stalled,log-volume,wait-for-dns}.test.ts',
   'libs/service/exit.test.ts',
-  'services/backup/chunks/chunks.test.ts',
+  'services/backup/{chunks/chunks,main}.test.ts',
   'services/cli/{shell/clients,toolchain/install}.test.ts',
   'services/node-agent/untracked.test.ts',
   'test/checks/rerun.test.ts',

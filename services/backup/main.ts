@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { messageWithHelp, QuorateError } from '../../libs/errors/catalogue.ts';
-import type { Failed } from '../../libs/members/backup/job.ts';
+import { type Failed, runsUntilStopped } from '../../libs/members/backup/job.ts';
 import { exitWhenIdle } from '../../libs/service/exit.ts';
 import { runProcess } from '../../libs/service/process.ts';
 import { version } from '../../libs/service/version.ts';
@@ -26,6 +26,7 @@ async function run(signal: AbortSignal): Promise<void> {
     const result = await command(signal);
     if (result) writeFileSync(terminationLog, JSON.stringify(result));
   } catch (error) {
+    if (signal.aborted && runsUntilStopped(name)) return;
     hasFailed = true;
     writeFileSync(terminationLog, failureMessage(error));
     throw error;

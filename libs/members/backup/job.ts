@@ -221,6 +221,9 @@ export const logJob = backupJob
 
 export type LogJob = z.infer<typeof logJob>;
 
+/** The archiver and the source pod have no result, so SIGTERM is their normal end. */
+export const runsUntilStopped = (command: string): boolean => command === 'log' || command === 'source';
+
 /** On the archiver pod, which reads it as the file `host` in this folder: the host of the primary. */
 export const primaryAnnotation = 'quorate.io/primary-host';
 export const primaryFolder = '/etc/quorate/primary';

@@ -37,6 +37,7 @@ import {
   type LogJob,
   progressPort,
   type ReadJob,
+  runsUntilStopped,
   type Share,
   type VerifyJob,
 } from './job.ts';
@@ -122,7 +123,7 @@ export function jobPod(asked: JobPod): KubeObject {
     kind: 'Pod',
     metadata: { ...metadata, annotations },
     spec: {
-      restartPolicy: command === 'log' || command === 'source' ? 'Always' : 'Never',
+      restartPolicy: runsUntilStopped(command) ? 'Always' : 'Never',
       automountServiceAccountToken: false,
       enableServiceLinks: false,
       securityContext: securityContextOf(inherited, place, volume),
