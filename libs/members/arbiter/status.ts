@@ -44,7 +44,11 @@ export function sharedWaiting<Where extends World>(
         : [];
     }),
     ...(world.rollout?.outdated.length && world.rollout.trial.refusal === undefined
-      ? ifWaiting('Rolling', 'planned', 'a rolling update')
+      ? ifWaiting(
+          'Rolling',
+          'planned',
+          `a rolling update of ${world.rollout.outdated.join(', ')} to the edited spec`,
+        )
       : []),
     ...(migration?.next || migration?.blocked
       ? ifWaiting(migration.reason, 'planned', migration.message, migration.blocked)

@@ -79,7 +79,7 @@ export const bootstrapping: Situation<World> = {
     }
     const why = awaitsCopy
       ? `${name} is ready for the first copy of spec.source`
-      : `${name} accepts writes: the cluster is bootstrapped`;
+      : `${name} has formed the group: opening the cluster to clients`;
     return {
       message: why,
       steps: [

@@ -76,7 +76,7 @@ export const bootstrapping: Situation<World> = {
         steps: [...ensureUnformed(world), ...(settingsReloaded.decide(world)?.steps ?? [])],
         requeueAfterMs: 500,
       };
-    const why = `${name} ${isStandby(world) ? 'has cloned the source' : 'accepts writes'}: the cluster is bootstrapped`;
+    const why = `${name} ${isStandby(world) ? 'has cloned the source' : 'runs as the primary'}: opening the cluster to clients`;
     const formed = { ...notes, formed: true, leader: leaderAt(first, 1) };
     return {
       message: why,
