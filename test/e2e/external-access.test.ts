@@ -152,8 +152,9 @@ for (const [name, lifecycle, connect] of kinds.filter(([, { engine }]) => chosen
               .finally(() => direct.close())
           )['hosts'];
         }
+        // MongoDB lists the members in the order in which they joined.
         assert.deepEqual(
-          await hostsFor(`${name}-1.${domain}`),
+          (await hostsFor(`${name}-1.${domain}`)).toSorted(),
           [1, 2, 3, 4].map((number) => `${name}-${number}.${domain}:27017`),
         );
         for (const host of await hostsFor(`${name}-client.${stage.namespace}.svc`))
