@@ -23,6 +23,13 @@ export const dormantPermissions: readonly DormantPermission[] = [
     verb: 'patch',
     reason: 'Only for an App with backups, a preset or a version from a wave.',
   },
+  ...['cassandras', 'kafkas', 'zookeepers'].map((resource) => ({
+    ...worker,
+    apiGroup: 'quorate.io',
+    resource,
+    verb: 'create',
+    reason: "Only for a restore into a new cluster, as in the explorer's scenario lifecycle.",
+  })),
   {
     ...worker,
     apiGroup: '',

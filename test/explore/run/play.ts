@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { startPlace } from '../../e2e/bench/start.ts';
+import { hasSharedClass } from '../../e2e/shared-pvc.ts';
 import { stageAt } from '../../e2e/stage.ts';
 import { allNodes } from '../../kubernetes/nodes.ts';
 import { checkOf, type Finding, type Rule } from '../checks/finding.ts';
@@ -139,7 +140,8 @@ export async function play(history: History, playing: Playing): Promise<Outcome>
   const signal = AbortSignal.any([playing.signal, stop.signal]);
   const onFinding = ({ rule }: Finding) => rule === sought && stop.abort();
   if (history.namespace) await restrict(stageAt(place), history.namespace, cleanup);
-  const surroundings = await createSurroundings(cluster, site.dns !== undefined && !history.backupsOnDisk);
+  const isBackupVolumeShared = !history.backupsOnDisk && (await hasSharedClass(stageAt(place)));
+  const surroundings = await createSurroundings(cluster, isBackupVolumeShared);
   const bucket = history.production && (await openBucket(cluster, surroundings, cleanup));
   const run = new Run(
     { cluster, application, defaults, surroundings, timeline, signal, onFinding },
