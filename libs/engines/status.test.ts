@@ -1,10 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
-import { resourceTypeOf } from '../kube/definition.ts';
 import { type KubeObject, labels, resourceTypes } from '../kube/object.ts';
-import { formatOrigin, originAnnotation } from '../members/backup/origin.ts';
-import { restores } from '../members/backup/pod.ts';
-import { origin } from '../members/testing/restored.ts';
 import { blockedStateOf } from '../reconciler/blocked-status.ts';
 import type { Plan } from '../reconciler/contract.ts';
 import { type Decision, decisionSchema } from '../reconciler/decision.ts';
@@ -39,30 +35,6 @@ function frozenReconcile(cluster: SimulatedCluster): Promise<Plan> {
   cluster.node.tick = () => undefined;
   return cluster.pass();
 }
-
-test("a restoring member that cannot attach the backup's PVC gets a way out", async () => {
-  const cluster = simulated('redis');
-  for (const { metadata } of cluster.node.kube.kept(resourceTypeOf(cluster.engine.resource)))
-    metadata.annotations = { [originAnnotation]: formatOrigin({ ...origin, releasesClaim: true }) };
-  await cluster.until('a member fetches the backup', () => cluster.pods().some(restores));
-  await cluster.until('it is scheduled', () =>
-    cluster.pods().every((pod) => 'nodeName' in Object(pod['spec'])),
-  );
-  const lastTransitionTime = new Date(cluster.nowMs()).toISOString();
-  for (const pod of cluster.pods())
-    pod['status'] = {
-      phase: 'Pending',
-      conditions: [{ type: 'PodScheduled', status: 'True', lastTransitionTime }],
-      containerStatuses: [{ name: 'redis', state: { waiting: { reason: 'PodInitializing' } } }],
-    };
-  warn(cluster, cluster.pods()[0] ?? assert.fail(), 'FailedAttachVolume', 'Multi-Attach error');
-  await frozenReconcile(cluster);
-  cluster.skip(120_000);
-  assert.match(
-    conditionOf(await frozenReconcile(cluster), 'Degraded')?.message ?? '',
-    /Multi-Attach error.*copy its files to a ReadWriteMany PVC/,
-  );
-});
 
 for (const name of allSimulated)
   describe(name, () => {

@@ -4,6 +4,7 @@ import { QuorateError } from '../../errors/catalogue.ts';
 import { type KubeObject, resourceTypes } from '../../kube/object.ts';
 import { backupType } from '../../members/backup/backup-resource.ts';
 import { originAnnotation, parseOrigin, replacementAnnotation } from '../../members/backup/origin.ts';
+import { fetchContainer } from '../../members/backup/pod.ts';
 import { restoreType } from '../../members/backup/restore-resource.ts';
 import { createPvc } from '../../members/provision/member.ts';
 import { stateAnnotation } from '../../members/state/stored.ts';
@@ -91,6 +92,34 @@ test("a Restore is not complete while its cluster is down to release the backup'
     status: { conditions: [{ type: 'Ready', status: 'True' }] },
   });
   assert.equal(await passWith('True', 1), 'Complete');
+});
+
+test("a Restore gives a way out if the members of its new cluster cannot share the backup's PVC", async () => {
+  const { kube, put, pass, messages } = kubeWithRestores();
+  const claim = kube.kept(resourceTypes.claim)[0] as KubeObject;
+  claim['spec'] = { accessModes: ['ReadWriteOnce'] };
+  const from = { kind: resource.kind, to: { claim: { name: 'backups' } }, location: 'of/it' };
+  put('back', { from, cluster: { name, spec: {} } });
+  assert.deepEqual([await pass('back'), await pass('back')], ['Verifying', 'Creating']);
+  for (const nodeName of ['a', 'b']) {
+    const member = `${name}-${nodeName}`;
+    const labels = { ...labelsOf({ engine: rules.name, namespace, name }), 'quorate.io/member': member };
+    kube.put(resourceTypes.pod, {
+      apiVersion: 'v1',
+      kind: 'Pod',
+      metadata: { namespace, name: member, labels },
+      spec: { nodeName, initContainers: [{ name: fetchContainer }] },
+    });
+  }
+  const messageWith = async (status: string) => {
+    (kube.kept(type)[0] as KubeObject)['status'] = { conditions: [{ type: 'Degraded', status }] };
+    await pass('back');
+    return messages.at(-1) ?? '';
+  };
+  assert.match(await messageWith('False'), /is restoring the backup/, 'the driver may allow it');
+  assert.match(await messageWith('True'), /cannot start: several members must mount PVC backups.*spec\.from/);
+  claim['spec'] = { accessModes: ['ReadWriteMany'] };
+  assert.match(await messageWith('True'), /is restoring the backup/, 'the trouble has another cause');
 });
 
 test("a failed Restore's pod does not block the next Restore of that backup", async () => {

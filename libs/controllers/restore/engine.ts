@@ -45,7 +45,7 @@ import type { ReplaceData } from './replace.ts';
 import { isUnshareable } from './shared-pvc.ts';
 import { fromCluster } from './source-cluster.ts';
 import { ownFacts } from './state.ts';
-import { blockerOf, isAvailable, servesWith } from './target-status.ts';
+import { blockerOf, isAvailable, isDegraded, servesWith } from './target-status.ts';
 import { areProvisioned, volumesInPlace, volumesOfCopy } from './volumes.ts';
 
 /** A Restore has its own reconciles, like a Backup. They only create the target cluster's resource. */
@@ -246,6 +246,15 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
     const { version } = (cluster['spec'] ?? {}) as { version?: string };
     const serves = isAvailable(cluster);
     const formed = notes.state === 'recorded' && isOpen(notes.notes);
+    const restoring = pods?.items.filter(restores) ?? [];
+    // Some drivers let several nodes mount a ReadWriteOnce volume. So a restore that has begun needs a sign of trouble too.
+    const cannotShareBackup =
+      begun && isOurs(begun)
+        ? restoring.length > 1 && isDegraded(cluster) && (await isUnshareable(begun, restoring, context))
+        : replace &&
+          wanted &&
+          database.copying?.hasSeveralReaders?.(cluster['spec'] ?? {}) &&
+          (await isUnshareable(wanted, pods?.items ?? [], context));
     return {
       uid,
       resourceVersion,
@@ -260,10 +269,7 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
       ...pullSecretsOf(pods?.items ?? []),
       inherited: inheritedFrom(cluster),
       ...(phase !== 'Promoted' && { follows: true }),
-      ...(replace &&
-        wanted &&
-        database.copying?.hasSeveralReaders?.(cluster['spec'] ?? {}) &&
-        (await isUnshareable(wanted, pods?.items ?? [], context)) && { cannotShareBackup: true }),
+      ...(cannotShareBackup && { cannotShareBackup }),
       mayEnd: claims?.items.length !== 0 || !serves,
       formed,
       ...(!formed && blockerOf(cluster)),
@@ -273,7 +279,7 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
         version && { restorer: { engine: database.name, version } }),
       ...((begun?.releasesClaim || spec.drill) &&
         claims?.items.length &&
-        pods?.items.some(restores) && { mountsBackup: true }),
+        restoring.length > 0 && { mountsBackup: true }),
       ...(begun?.releasesClaim &&
         claims?.items.length &&
         !servesWith(cluster, pods?.items ?? [], database.copying?.isEachAlone) && { isRestarting: true }),

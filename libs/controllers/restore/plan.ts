@@ -19,7 +19,7 @@ import { restoreStep } from './builder.ts';
 import { copySpec } from './copy-spec.ts';
 import { type DrillFact, drilled } from './drill.ts';
 import { fittedOrigin, tooSmall } from './fit.ts';
-import { replaced } from './replace.ts';
+import { replaced, unshared } from './replace.ts';
 import { recordResult, type StoredRestore } from './state.ts';
 import { blocked, failed, served, waiting } from './status.ts';
 import { type Asked, over, verified } from './verify.ts';
@@ -206,6 +206,8 @@ function decide(spec: RestoreSpec | undefined, facts: RestoreFacts, nowMs: numbe
   }
   if (found?.isOurs && found.invalid)
     return waiting('Beginning', `${name} waits until you correct its spec: ${found.invalid}`, 'Running');
+  if (found?.isOurs && found.cannotShareBackup && 'origin' in source.value)
+    return waiting('Beginning', `${name} cannot start: ${unshared(source.value.origin)}`, 'Running');
   if (found?.isOurs && found.blockedBy)
     return waiting(
       'Beginning',

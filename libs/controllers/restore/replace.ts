@@ -1,4 +1,4 @@
-import { formatOrigin } from '../../members/backup/origin.ts';
+import { formatOrigin, type Origin } from '../../members/backup/origin.ts';
 import { deletePod } from '../../members/backup/pod.ts';
 import type { Asking, RestoreSpec } from '../../members/backup/restore-resource.ts';
 import type { Plan } from '../../reconciler/contract.ts';
@@ -10,6 +10,10 @@ import { type Asked, over, verified } from './verify.ts';
 import { withSnapshots } from './volumes.ts';
 
 /** In-place restore. It is requested only after the backup is verified, and the cluster does the rest. Pure. */
+
+/** The cause and the remedy for `Target.cannotShareBackup`. */
+export const unshared = ({ to }: Origin): string =>
+  `several members must mount PVC ${to.claim?.name} at once, and it is not ReadWriteMany. Copy its files to a ReadWriteMany PVC or to object storage, and restore with spec.from`;
 
 export interface ReplaceData {
   kind: string;
@@ -73,11 +77,7 @@ export function replaced(
     const action = `To discard that data, delete ${name}, and restore the backup without spec.cluster.replace`;
     return over(facts, 'NoClaims', `${evidence}. ${action}`);
   }
-  if (cannotShareBackup) {
-    const evidence = `${name} is unchanged: several members must mount PVC ${origin.to.claim?.name} at once, and it is not ReadWriteMany`;
-    const action = 'Copy its files to a ReadWriteMany PVC or to object storage, and restore with spec.from';
-    return over(facts, 'NotInPlace', `${evidence}. ${action}`);
-  }
+  if (cannotShareBackup) return over(facts, 'NotInPlace', `${name} is unchanged: ${unshared(origin)}`);
   const volumes = withSnapshots(present, origin.snapshots);
   const verifying = {
     command: 'verify' as const,

@@ -12,9 +12,12 @@ interface Status {
 
 const statusOf = (cluster: KubeObject): Status => cluster['status'] ?? {};
 
-export const isAvailable = (cluster: KubeObject): boolean =>
-  statusOf(cluster).conditions?.some(({ type, status }) => type === 'Available' && status === 'True') ===
-  true;
+const has = (cluster: KubeObject, condition: string): boolean =>
+  statusOf(cluster).conditions?.some(({ type, status }) => type === condition && status === 'True') === true;
+
+export const isAvailable = (cluster: KubeObject): boolean => has(cluster, 'Available');
+
+export const isDegraded = (cluster: KubeObject): boolean => has(cluster, 'Degraded');
 
 export function blockerOf(cluster: KubeObject): { invalid?: string; blockedBy?: string; failure?: string } {
   const { conditions, blocked } = statusOf(cluster);

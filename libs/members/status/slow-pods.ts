@@ -1,5 +1,4 @@
 import type { Reason } from '../../reconciler/contract.ts';
-import { mountsBackup } from '../backup/mounted.ts';
 import { isUnscheduled, type PodFact } from '../facts/facts.ts';
 import type { Cause } from '../feature.ts';
 import { allPvcsOf } from '../storage/extra-volumes/view.ts';
@@ -13,12 +12,7 @@ import type { World } from '../world.ts';
 
 const minuteMs = 60_000;
 
-/** A member keeps the backup's PVC until all members have restored, so one on another node would wait for ever. */
-const unsharedBackup =
-  "if that volume is the backup's PVC, members on several nodes cannot share it: copy its files to a ReadWriteMany PVC or to object storage, and restore again with spec.from";
-
-export function waitingCause(world: World, pod: PodFact): Cause[] {
-  const { facts } = world;
+export function waitingCause({ facts }: World, pod: PodFact): Cause[] {
   const { name: object, uid, unreadySinceMs, startingSinceMs, hasRun, hindrance, restores } = pod;
   const { error } = (facts.members[object] ?? {}) as { error?: string };
   const warning = facts.warnings?.[uid];
@@ -55,9 +49,7 @@ export function waitingCause(world: World, pod: PodFact): Cause[] {
   // The download of a backup has no time limit.
   if (restores && !warning) return [];
   const sinceMs = startingSinceMs + (warning ? 1 : 10) * minuteMs;
-  const causes = cause('PodNotStarting', 'its container has not started', sinceMs, 'describe pod');
-  const isHeldElsewhere = mountsBackup(world, pod) && warning?.includes('Multi-Attach');
-  return isHeldElsewhere ? causes.map((each) => ({ ...each, action: unsharedBackup })) : causes;
+  return cause('PodNotStarting', 'its container has not started', sinceMs, 'describe pod');
 }
 
 export const growthCauses = (world: World): Cause[] =>
