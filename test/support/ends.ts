@@ -23,8 +23,8 @@ const peers = (): string[] =>
 
 // It is imported into the runner, too.
 if (process.env['NODE_TEST_CONTEXT'] !== undefined) {
-  // The lifecycles of all engines are one file.
-  const minutes = process.argv[1]?.endsWith('/life.test.ts') ? 180 : 45;
+  // The lifecycles of all engines are one file, and the simulated histories run only while a core is idle.
+  const minutes = /\/(life\.test|histories-\d)\.ts$/.test(process.argv[1] ?? '') ? 180 : 45;
   endInMs(minutes * 60_000, `this file has run for ${minutes} minutes`);
   after(() => endInMs(60_000, 'the last test ended a minute ago'));
 }

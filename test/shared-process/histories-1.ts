@@ -1,0 +1,3 @@
+import { runHalfOfHistories } from './run-histories.ts';
+
+runHalfOfHistories(1);
