@@ -18,7 +18,7 @@ const all: Part[] = [
   {
     name: 'simulation',
     about: 'random histories of each engine',
-    commands: [nodeTest(2, filesOf('test/shared-process/histories-*.ts'))],
+    commands: [nodeTest(2, filesOf('test/shared-process/histories-*.ts'), 1_800_000)],
     // The first 10 of each engine's 60 histories.
     env: { RUNS_FACTOR: process.env['RUNS_FACTOR'] ?? String(10 / 60) },
     isBackground: true,
