@@ -2,6 +2,7 @@ import { globSync } from 'node:fs';
 import { example as app } from '../libs/engines/app/example.ts';
 import { servers as etcd } from '../libs/engines/etcd/local-programs.ts';
 import { chooseParts, nodeTest, type Part, runParts } from './parts.ts';
+import { historiesTimeoutMs } from './shared-process/run-histories.ts';
 import { slowTests } from './slow-tests.ts';
 import { installForTests } from './support/install.ts';
 import { groups, isolatedTests, linuxTests } from './unit-tests.ts';
@@ -18,7 +19,7 @@ const all: Part[] = [
   {
     name: 'simulation',
     about: 'random histories of each engine',
-    commands: [nodeTest(2, filesOf('test/shared-process/histories-*.ts'), 1_800_000)],
+    commands: [nodeTest(2, filesOf('test/shared-process/histories-*.ts'), historiesTimeoutMs)],
     // The first 10 of each engine's 60 histories.
     env: { RUNS_FACTOR: process.env['RUNS_FACTOR'] ?? String(10 / 60) },
     isBackground: true,

@@ -1,11 +1,11 @@
 import { simulationTests } from '../release-parts.ts';
 import { runFiles } from './run-files.ts';
 
-/** They have the lowest priority, so a file may wait long for a core. */
-const fileTimeoutMs = 1_800_000;
+/** For each file, and for each test in it. The histories have the lowest priority, so they may wait long for a core. */
+export const historiesTimeoutMs = 1_800_000;
 
 /** Runs every second file of simulated histories. Two processes share them, one for each core. */
 export function runHalfOfHistories(half: 1 | 2): void {
   const files = simulationTests.filter((_, index) => index % 2 === half - 1);
-  runFiles(`simulated histories, part ${half} of 2`, files, fileTimeoutMs);
+  runFiles(`simulated histories, part ${half} of 2`, files, historiesTimeoutMs);
 }

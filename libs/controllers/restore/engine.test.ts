@@ -111,15 +111,21 @@ test("a Restore gives a way out if the members of its new cluster cannot share t
       spec: { nodeName, initContainers: [{ name: fetchContainer }] },
     });
   }
-  const messageWith = async (status: string) => {
-    (kube.kept(type)[0] as KubeObject)['status'] = { conditions: [{ type: 'Degraded', status }] };
+  const messageWith = async (status: string, reason: string) => {
+    (kube.kept(type)[0] as KubeObject)['status'] = { conditions: [{ type: 'Degraded', status, reason }] };
     await pass('back');
     return messages.at(-1) ?? '';
   };
-  assert.match(await messageWith('False'), /is restoring the backup/, 'the driver may allow it');
-  assert.match(await messageWith('True'), /cannot start: several members must mount PVC backups.*spec\.from/);
+  const restoring = /is restoring the backup/;
+  assert.match(await messageWith('False', 'NoHindrance'), restoring, 'the driver may allow it');
+  assert.match(await messageWith('True', 'ImagePull'), restoring, 'the trouble has another cause');
+  for (const reason of ['PodNotStarting', 'Unschedulable'])
+    assert.match(
+      await messageWith('True', reason),
+      /cannot start: several members must mount PVC backups.*spec\.from\. Before that, delete this Restore and /,
+    );
   claim['spec'] = { accessModes: ['ReadWriteMany'] };
-  assert.match(await messageWith('True'), /is restoring the backup/, 'the trouble has another cause');
+  assert.match(await messageWith('True', 'PodNotStarting'), restoring, 'the PVC is not the cause');
 });
 
 test("a failed Restore's pod does not block the next Restore of that backup", async () => {

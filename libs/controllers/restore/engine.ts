@@ -42,10 +42,10 @@ import type { CreateCluster, RestoreFacts, Source, Target } from './plan.ts';
 import { planner } from './planner.ts';
 import { assertQuotaFor } from './quota.ts';
 import type { ReplaceData } from './replace.ts';
-import { isUnshareable } from './shared-pvc.ts';
+import { isUnshareable, waitsForBackupPvc } from './shared-pvc.ts';
 import { fromCluster } from './source-cluster.ts';
 import { ownFacts } from './state.ts';
-import { blockerOf, isAvailable, isDegraded, servesWith } from './target-status.ts';
+import { blockerOf, isAvailable, servesWith } from './target-status.ts';
 import { areProvisioned, volumesInPlace, volumesOfCopy } from './volumes.ts';
 
 /** A Restore has its own reconciles, like a Backup. They only create the target cluster's resource. */
@@ -247,14 +247,14 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
     const serves = isAvailable(cluster);
     const formed = notes.state === 'recorded' && isOpen(notes.notes);
     const restoring = pods?.items.filter(restores) ?? [];
-    // Some drivers let several nodes mount a ReadWriteOnce volume. So a restore that has begun needs a sign of trouble too.
-    const cannotShareBackup =
-      begun && isOurs(begun)
-        ? restoring.length > 1 && isDegraded(cluster) && (await isUnshareable(begun, restoring, context))
-        : replace &&
-          wanted &&
-          database.copying?.hasSeveralReaders?.(cluster['spec'] ?? {}) &&
-          (await isUnshareable(wanted, pods?.items ?? [], context));
+    const isStuck =
+      begun && isOurs(begun) && !formed && (await waitsForBackupPvc(begun, cluster, restoring, context));
+    const wouldBeStuck =
+      replace &&
+      wanted &&
+      !isOurs(begun) &&
+      database.copying?.hasSeveralReaders?.(cluster['spec'] ?? {}) &&
+      (await isUnshareable(wanted, pods?.items ?? [], context));
     return {
       uid,
       resourceVersion,
@@ -269,7 +269,7 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
       ...pullSecretsOf(pods?.items ?? []),
       inherited: inheritedFrom(cluster),
       ...(phase !== 'Promoted' && { follows: true }),
-      ...(cannotShareBackup && { cannotShareBackup }),
+      ...((isStuck || wouldBeStuck) && { cannotShareBackup: true as const }),
       mayEnd: claims?.items.length !== 0 || !serves,
       formed,
       ...(!formed && blockerOf(cluster)),

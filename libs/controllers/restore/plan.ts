@@ -206,8 +206,10 @@ function decide(spec: RestoreSpec | undefined, facts: RestoreFacts, nowMs: numbe
   }
   if (found?.isOurs && found.invalid)
     return waiting('Beginning', `${name} waits until you correct its spec: ${found.invalid}`, 'Running');
-  if (found?.isOurs && found.cannotShareBackup && 'origin' in source.value)
-    return waiting('Beginning', `${name} cannot start: ${unshared(source.value.origin)}`, 'Running');
+  if (found?.isOurs && found.cannotShareBackup && 'origin' in source.value) {
+    const first = spec.cluster.replace ? '' : `. Before that, delete this Restore and ${name}`;
+    return waiting('Beginning', `${name} cannot start: ${unshared(source.value.origin)}${first}`, 'Running');
+  }
   if (found?.isOurs && found.blockedBy)
     return waiting(
       'Beginning',

@@ -1,6 +1,7 @@
 import { type KubeObject, labels, resourceTypes } from '../../kube/object.ts';
 import type { Origin } from '../../members/backup/origin.ts';
 import type { ObserveContext } from '../../reconciler/contract.ts';
+import { hasHeldBackPod } from './target-status.ts';
 
 /** Kubernetes does not attach these, so it never holds a pod back for their access mode. */
 const unattached = ['hostPath', 'local', 'nfs'];
@@ -24,4 +25,17 @@ export async function isUnshareable(
     volumeName &&
     (await kube.get(resourceTypes.volume, undefined, volumeName, signal).catch(() => undefined));
   return !volume || !unattached.some((kind) => kind in Object(volume['spec']));
+}
+
+/**
+ * Whether a restore that has begun waits for that PVC. Some drivers let several nodes mount a ReadWriteOnce volume, so the access
+ * mode alone is no proof: a pod must be held back too.
+ */
+export async function waitsForBackupPvc(
+  origin: Origin,
+  cluster: KubeObject,
+  restoring: KubeObject[],
+  context: ObserveContext,
+): Promise<boolean> {
+  return restoring.length > 1 && hasHeldBackPod(cluster) && (await isUnshareable(origin, restoring, context));
 }

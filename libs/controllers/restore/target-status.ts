@@ -17,7 +17,14 @@ const has = (cluster: KubeObject, condition: string): boolean =>
 
 export const isAvailable = (cluster: KubeObject): boolean => has(cluster, 'Available');
 
-export const isDegraded = (cluster: KubeObject): boolean => has(cluster, 'Degraded');
+/** The reasons of Degraded for a pod that cannot get a volume: it cannot attach it, or no node may take the pod. */
+const podIsHeldBack = ['PodNotStarting', 'Unschedulable'];
+
+export const hasHeldBackPod = (cluster: KubeObject): boolean =>
+  statusOf(cluster).conditions?.some(
+    ({ type, status, reason = '' }) =>
+      type === 'Degraded' && status === 'True' && podIsHeldBack.includes(reason),
+  ) === true;
 
 export function blockerOf(cluster: KubeObject): { invalid?: string; blockedBy?: string; failure?: string } {
   const { conditions, blocked } = statusOf(cluster);
