@@ -4,6 +4,7 @@ import { resourceTypeOf } from '../kube/definition.ts';
 import { commandAnnotations } from '../members/state/commands.ts';
 import { departureAnnotation, switchoverAnnotation } from '../members/state/departure.ts';
 import { labelledPrimaries } from '../members/testing/client-checks.ts';
+import { pacer } from '../members/testing/pace.ts';
 import { withheld } from '../reconciler/testing/guards.ts';
 import { plans, type Scene, scenesOf } from './testing/scene.ts';
 import { reconcileOnce, type Simulated, simulated } from './testing/simulated.ts';
@@ -27,8 +28,9 @@ async function switchOver(name: Simulated, fatalPatch: number): Promise<boolean>
     return patched;
   };
   const rounds: number[] = [];
+  const pace = pacer(node);
   for (const endMs = node.nowMs() + 30_000; node.nowMs() < endMs; isDead = false) {
-    const { steps } = await reconcileOnce(engine, { ...node, kube: { ...node.kube, patch } });
+    const { plan, steps } = await reconcileOnce(engine, { ...node, kube: { ...node.kube, patch } });
     assert.ok(isDead || steps.every(({ outcome }) => outcome !== 'failed'), JSON.stringify(steps));
     for (const { subject } of steps.filter(
       ({ step, outcome }) => step === 'endSessions' && outcome === 'done',
@@ -36,6 +38,7 @@ async function switchOver(name: Simulated, fatalPatch: number): Promise<boolean>
       assert.equal(subject, 'example-1');
       rounds.push(node.nowMs() - leftMs);
     }
+    if (plan) pace(plan);
   }
   assert.deepEqual(primaries(), ['example-2']);
   assert.ok(rounds.length <= 7 && Math.max(...rounds) >= 15_000, `rounds after ${rounds} ms`);

@@ -222,10 +222,13 @@ test('App: a liveness probe that keeps killing a ready member reaches no other',
   await settle();
   const probed = () => pods().filter((pod) => JSON.stringify(pod).includes('livenessProbe'));
   edit({ live: { tcpSocket: { port: 1 } } });
-  let ticks = 0;
+  let killedMs = node.nowMs();
   await until('it is rolled back', ({ reason, blocked }) => {
     assert.ok(probed().length <= 1);
-    if (++ticks % 60 === 0) for (const { metadata } of probed()) node.kill(metadata.name);
+    if (node.nowMs() - killedMs >= 30_000) {
+      killedMs = node.nowMs();
+      for (const { metadata } of probed()) node.kill(metadata.name);
+    }
     return reason === 'PodSpecRefused' && blocked !== undefined;
   });
   assert.deepEqual(probed(), []);

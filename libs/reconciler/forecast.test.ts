@@ -10,15 +10,15 @@ interface Facts {
 
 /** Facts that a step changes and time changes back, and what is planned for them. */
 function engine(
-  plan: (facts: Facts) => Partial<Plan>,
+  plan: (facts: Facts, nowMs: number) => Partial<Plan>,
 ): Pick<Engine<null, Facts>, 'plan' | 'margin' | 'simulate'> {
   return {
-    plan: (_spec, facts) => ({
+    plan: (_spec, facts, nowMs) => ({
       reason: 'Waiting',
       message: 'm',
       steps: [],
       status: undefined,
-      ...plan(facts),
+      ...plan(facts, nowMs),
     }),
     margin: ({ serving }) => ({ serving, of: 3, needed: 2, away: [] }),
     simulate({ facts, nowMs }) {
@@ -43,7 +43,7 @@ function engine(
 const step = (name: string): Step => ({ step: name, why: name, subject: 'a-1', args: {} });
 
 /** What is foreseen where three serve and nothing has happened yet. */
-const editForecast = (plan: (facts: Facts) => Partial<Plan>) =>
+const editForecast = (plan: (facts: Facts, nowMs: number) => Partial<Plan>) =>
   forecast(engine(plan), {
     spec: null,
     resource: undefined,
@@ -68,6 +68,20 @@ test('a no-op step is omitted, and a failed precondition ends its reconcile', as
   const steps = [step('wait'), step('refuse'), step('restart')];
   const found = await editForecast(() => ({ steps }));
   assert.deepEqual([found?.steps, found?.end], [[], 'rests']);
+});
+
+test('a healthy cluster is planned less often, but a step that it announces is not late', async () => {
+  const dueMs = 7 + 33_000;
+  let plans = 0;
+  const found = await editForecast(({ at }, nowMs) => {
+    plans += 1;
+    if (at > 0) return { reason: 'Healthy' };
+    return nowMs < dueMs
+      ? { reason: 'Healthy', requeueAfterMs: dueMs - nowMs }
+      : { steps: [step('restart')] };
+  });
+  assert.deepEqual([found?.steps.length, found?.simulatedMs], [1, 33_000]);
+  assert.ok(plans < 40, `${plans} plans in 186 ticks`);
 });
 
 test('a forecast ends as blocked, or as unfinished if it never settles', async () => {

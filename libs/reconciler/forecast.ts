@@ -54,7 +54,12 @@ export interface ForecastStep {
 const restMs = 60_000;
 /** A pod that waits for an object that does not exist is given up only after minutes. */
 const restWhileStuckMs = 6 * 60_000;
-/** Nothing happens for minutes while such a pod waits, or while clients change to TLS or from it. So the simulation plans less often. */
+/** A healthy cluster that has had no step for this long seldom has another. */
+const settledMs = 5000;
+/**
+ * Nothing happens for minutes while such a pod waits, while clients change to TLS or from it, or once the cluster has settled.
+ * Planning costs far more than a tick, so the simulation then plans less often.
+ */
 const ticksOfLongWait = 20;
 /** A simulation that has not converged by then never will. */
 const longestMs = 20 * 60_000;
@@ -158,8 +163,19 @@ async function runToRest<Spec, Facts>(
       };
     }
     const isLongWait = awaitsClients || simulation.nowMs() - busyMs >= restMs;
-    for (let ticks = isLongWait ? ticksOfLongWait : 1; ticks > 0; ticks--) simulation.tick();
+    const isSettled = plan.reason === 'Healthy' && simulation.nowMs() - busyMs >= settledMs;
+    const pauseMs = isLongWait ? Infinity : isSettled ? (plan.requeueAfterMs ?? Infinity) : 0;
+    wait(simulation, pauseMs);
     await giveWay?.();
+  }
+}
+
+/** Runs the simulation for that long: at least for one tick, and at most for `ticksOfLongWait`. */
+function wait(simulation: Simulation<unknown>, pauseMs: number): void {
+  const endMs = simulation.nowMs() + pauseMs;
+  for (let ticks = 0; ticks < ticksOfLongWait; ticks++) {
+    simulation.tick();
+    if (simulation.nowMs() >= endMs) return;
   }
 }
 

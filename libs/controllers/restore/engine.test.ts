@@ -122,7 +122,7 @@ test("a Restore gives a way out if the members of its new cluster cannot share t
   for (const reason of ['PodNotStarting', 'Unschedulable'])
     assert.match(
       await messageWith('True', reason),
-      /cannot start: several members must mount PVC backups.*spec\.from\. Before that, delete this Restore and /,
+      /cannot start: several members must mount PVC backups.*spec\.from\. Before that, delete this Restore and the cluster /,
     );
   claim['spec'] = { accessModes: ['ReadWriteMany'] };
   assert.match(await messageWith('True', 'PodNotStarting'), restoring, 'the PVC is not the cause');

@@ -207,7 +207,7 @@ function decide(spec: RestoreSpec | undefined, facts: RestoreFacts, nowMs: numbe
   if (found?.isOurs && found.invalid)
     return waiting('Beginning', `${name} waits until you correct its spec: ${found.invalid}`, 'Running');
   if (found?.isOurs && found.cannotShareBackup && 'origin' in source.value) {
-    const first = spec.cluster.replace ? '' : `. Before that, delete this Restore and ${name}`;
+    const first = spec.cluster.replace ? '' : `. Before that, delete this Restore and the cluster ${name}`;
     return waiting('Beginning', `${name} cannot start: ${unshared(source.value.origin)}${first}`, 'Running');
   }
   if (found?.isOurs && found.blockedBy)

@@ -4,6 +4,7 @@ import { labels, resourceTypes } from '../../kube/object.ts';
 import { withDiskReadings } from '../../members/testing/disk-faults.ts';
 import { flawsIn } from '../../members/testing/flaws.ts';
 import { addNodes } from '../../members/testing/node-loss.ts';
+import { pacer } from '../../members/testing/pace.ts';
 import type { Decision } from '../../reconciler/decision.ts';
 import { nextStatus, type WrittenStatus } from '../../reconciler/next-status.ts';
 import { reconcileOnce, type Simulated, simulated } from './simulated.ts';
@@ -57,6 +58,7 @@ export function applied(name: Simulated, spec: object = {}) {
       return decision;
     },
     async until(isSo: (decision: Decision) => unknown): Promise<Decision> {
+      const pace = pacer(node);
       for (let count = 0; ; count++) {
         const decision = await cluster.pass();
         if (isSo(decision)) return decision;
@@ -64,6 +66,7 @@ export function applied(name: Simulated, spec: object = {}) {
           count < 400,
           `${isSo} never holds; ${decision.plan?.reason}: ${decision.error?.message ?? decision.plan?.message}`,
         );
+        if (decision.plan) pace(decision.plan);
       }
     },
     /** Until it has this reason, and nothing to do. */

@@ -119,7 +119,7 @@ export interface Disturbances {
   flawOf?(pod: Pod): Flaw | undefined;
 }
 
-const tickMs = 500;
+export const tickMs = 500;
 
 /** `container`: the members' container, named after the engine. `network`: the prefix of pod IPs. */
 export function simulatedNode(

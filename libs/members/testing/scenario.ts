@@ -6,6 +6,7 @@ import { decide } from '../../reconciler/decide.ts';
 import type { SimulatedNode } from '../simulator/node.ts';
 import { type MemberTls, parseMemberTls, tlsAnnotation } from '../state/tls.ts';
 import { collectGarbage } from './faults.ts';
+import { pacer } from './pace.ts';
 
 const [namespace, name] = ['default', 'example'];
 
@@ -70,10 +71,12 @@ export function scenarioWith(engine: Engine, node: SimulatedNode, spec: object) 
     },
     /** Time passes until this is so. */
     async until(what: string, isSo: (plan: Plan) => boolean): Promise<Plan> {
+      const pace = pacer(node);
       for (let count = 0; ; count++) {
         const plan = await scenario.pass();
         if (isSo(plan)) return plan;
         assert.ok(count < 1000, `it never happens: ${what}; ${plan.reason}: ${plan.message}`);
+        pace(plan);
       }
     },
     settle: () =>
