@@ -4,6 +4,7 @@ export const slowTests: string[] = [
   'libs/engines/bad-disks.test.ts',
   'libs/engines/early-requests.test.ts',
   'libs/engines/images.test.ts',
+  'libs/inspect/debugger/trace.test.ts',
   'libs/inspect/forecast/learn.test.ts',
   'libs/inspect/forecast/related.test.ts',
   'services/backup/archive/scale.test.ts',

@@ -1,5 +1,11 @@
-import type { Plan } from '../../reconciler/contract.ts';
 import { type SimulatedNode, tickMs } from '../simulator/node.ts';
+
+/** A plan, as it is made or as it is recorded. */
+interface Planned {
+  reason: string;
+  steps: unknown[];
+  requeueAfterMs?: number | undefined;
+}
 
 /** After this many reconciles with one reason and no step, the cluster is taken to wait for the clock. */
 const stillReconciles = 4;
@@ -12,9 +18,7 @@ const longestPauseMs = 5000;
  * function after each reconcile. While the cluster only waits, the function lets the simulator run on alone, but never past the
  * time at which the plan asks to be made again.
  */
-export function pacer(
-  node: SimulatedNode,
-): (plan: Pick<Plan, 'reason' | 'steps' | 'requeueAfterMs'>) => void {
+export function pacer(node: SimulatedNode): (plan: Planned) => void {
   let [still, lastReason] = [0, ''];
   return ({ reason, steps, requeueAfterMs = Infinity }) => {
     still = steps.length === 0 && reason === lastReason ? still + 1 : 0;
