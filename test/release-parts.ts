@@ -8,6 +8,9 @@ const node = process.execPath;
 
 export const simulationTests = globSync('libs/**/histories.test.ts').sort();
 
+/** For each file, and for each test in it. In `npm test` the histories have the lowest priority, so they may wait long for a core. */
+export const historiesTimeoutMs = 1_800_000;
+
 export const fourNodes = 'test/kubernetes/four-nodes.sh';
 
 /** `images` is a set of test/images/main.ts. */
@@ -53,8 +56,15 @@ export const releaseParts: (Part & { minutes: number })[] = [
     commands: [[fourNodes, '--publish']],
   },
   {
+    name: 'simulation',
+    minutes: 10,
+    about: 'all simulated histories, of which npm test runs a sample',
+    commands: [nodeTest(2, simulationTests, historiesTimeoutMs)],
+    env: { RUNS_FACTOR: '1' },
+  },
+  {
     name: 'integration',
-    minutes: 18,
+    minutes: 19,
     about: 'the tests that are too slow for npm test; workers that fail in the middle of a reconcile',
     commands: [
       [node, 'test/console/prepare.ts'],

@@ -2,7 +2,7 @@ import { globSync } from 'node:fs';
 import { example as app } from '../libs/engines/app/example.ts';
 import { servers as etcd } from '../libs/engines/etcd/local-programs.ts';
 import { chooseParts, nodeTest, type Part, runParts } from './parts.ts';
-import { historiesTimeoutMs } from './shared-process/run-histories.ts';
+import { historiesTimeoutMs } from './release-parts.ts';
 import { slowTests } from './slow-tests.ts';
 import { installForTests } from './support/install.ts';
 import { groups, isolatedTests, linuxTests } from './unit-tests.ts';
@@ -20,7 +20,7 @@ const all: Part[] = [
     name: 'simulation',
     about: 'random histories of each engine',
     commands: [nodeTest(2, filesOf('test/shared-process/histories-*.ts'), historiesTimeoutMs)],
-    // The first 10 of each engine's 60 histories.
+    // The first 10 of each engine's 60 histories, and one of the two interruptions of each operation. The release tests run all.
     env: { RUNS_FACTOR: process.env['RUNS_FACTOR'] ?? String(10 / 60) },
     isBackground: true,
     needsOnlyNode: true,

@@ -10,6 +10,7 @@ export const slowTests: string[] = [
   'services/backup/archive/scale.test.ts',
   'test/faults/input/input.test.ts',
   'test/integration/examples.test.ts',
+  'test/integration/large-resources.test.ts',
   'test/integration/teams.test.ts',
   // Long operations on real databases.
   'test/copies/adopted-sources.test.ts',
@@ -42,6 +43,9 @@ export const slowTests: string[] = [
   'test/integration/traces.test.ts',
   'test/pipeline/fatal-work.test.ts',
   'test/pipeline/small.test.ts',
+  // They start Helm or the CLI for each case. chart.test.ts and debugger/screen.test.ts cover the main cases.
+  'services/cli/commands/replay.test.ts',
+  'test/integration/chart-values.test.ts',
   // The smoke test builds and runs the image.
   'test/integration/image.test.ts',
   // A detail of the sandbox, with two versions of kubectl.

@@ -1,8 +1,5 @@
-import { simulationTests } from '../release-parts.ts';
+import { historiesTimeoutMs, simulationTests } from '../release-parts.ts';
 import { runFiles } from './run-files.ts';
-
-/** For each file, and for each test in it. The histories have the lowest priority, so they may wait long for a core. */
-export const historiesTimeoutMs = 1_800_000;
 
 /** Runs every second file of simulated histories. Two processes share them, one for each core. */
 export function runHalfOfHistories(half: 1 | 2): void {

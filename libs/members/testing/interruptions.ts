@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import { describe, test } from 'node:test';
 import { isDeepStrictEqual } from 'node:util';
 import { controllerOf, resourceTypes } from '../../kube/object.ts';
@@ -9,7 +10,7 @@ import { finish, heal, rest } from './invariants.ts';
 import { addNodes } from './node-loss.ts';
 import { memberPods, operationsOf, revertAll, stopped } from './operations.ts';
 import { planned } from './planned.ts';
-import type { HistoryOptions, Scenario } from './random-histories.ts';
+import { type HistoryOptions, runsFactor, type Scenario } from './random-histories.ts';
 
 /** Each edit and operation is begun on a healthy cluster. In the middle of it, the leader is lost, or it is reverted. */
 export function testInterruptions<Spec, Actions extends Scenario<Spec>>(
@@ -52,25 +53,36 @@ export function testInterruptions<Spec, Actions extends Scenario<Spec>>(
   describe('in the middle of', () => {
     for (const what of [...Object.keys(options.edits), replaced, ...operationsOf(options)])
       for (const reconciles of moments) {
-        test(`${what}: the leader is lost after ${reconciles} reconciles, and the cluster heals`, async () => {
-          const { runner } = await begun(what, reconciles);
-          await loseLeader(runner);
-          if (what !== stopped && !(await heal(runner))) runner.fail('it does not heal');
-          await finish(runner);
-        });
-        test(`${what}: it is reverted after ${reconciles} reconciles, and the members are as before`, async () => {
-          const { runner, before } = await begun(what, reconciles);
-          runner.spec = spec;
-          await runner.write();
-          await revertAll(runner);
-          // Not every upgrade can be undone.
-          if (!(await rest(runner)) && (await runner.pass()).reason === 'VersionRefused') return;
-          if (!runner.isIdle || !(await runner.end())) runner.fail('it does not become healthy');
-          const after = shapeOf(runner);
-          if (!isDeepStrictEqual(after, before)) runner.fail(`it had ${before}, and has ${after}`);
-        });
+        const ways = waysFor(`${options.file} ${what}`);
+        if (ways.includes('lost'))
+          test(`${what}: the leader is lost after ${reconciles} reconciles, and the cluster heals`, async () => {
+            const { runner } = await begun(what, reconciles);
+            await loseLeader(runner);
+            if (what !== stopped && !(await heal(runner))) runner.fail('it does not heal');
+            await finish(runner);
+          });
+        if (ways.includes('reverted'))
+          test(`${what}: it is reverted after ${reconciles} reconciles, and the members are as before`, async () => {
+            const { runner, before } = await begun(what, reconciles);
+            runner.spec = spec;
+            await runner.write();
+            await revertAll(runner);
+            // Not every upgrade can be undone.
+            if (!(await rest(runner)) && (await runner.pass()).reason === 'VersionRefused') return;
+            if (!runner.isIdle || !(await runner.end())) runner.fail('it does not become healthy');
+            const after = shapeOf(runner);
+            if (!isDeepStrictEqual(after, before)) runner.fail(`it had ${before}, and has ${after}`);
+          });
       }
   });
+}
+
+type Way = 'lost' | 'reverted';
+
+/** A sample interrupts each operation in one way. That way differs between the engines, which share most of the code. */
+function waysFor(operationOfEngine: string): Way[] {
+  if (runsFactor() >= 1) return ['lost', 'reverted'];
+  return [createHash('sha256').update(operationOfEngine).digest().readUInt8() % 2 ? 'lost' : 'reverted'];
 }
 
 const shapeOf = (runner: AnyRunner): string[] => [

@@ -74,15 +74,16 @@ export interface HistoryOptions<Spec, Actions extends Scenario<Spec> = Scenario<
   disturbances?: Record<string, (scenario: Actions, pick: number) => void | Promise<void>>;
 }
 
+/** Below 1, a run is only a sample, as in `npm test`. */
+export const runsFactor = (): number => Number(process.env['RUNS_FACTOR'] ?? 1);
+
 /** Runs histories until one breaks an invariant or does not converge, and then prints its rerun command. */
 export async function runHistories<Spec, Actions extends Scenario<Spec>>(
   scenarios: HistoryOptions<Spec, Actions>,
   defaultRuns: number,
 ): Promise<void> {
   const seed = Number(process.env['SEED'] ?? 1);
-  const numRuns = Number(
-    process.env['RUNS'] ?? Math.round(defaultRuns * Number(process.env['RUNS_FACTOR'] ?? 1)),
-  );
+  const numRuns = Number(process.env['RUNS'] ?? Math.round(defaultRuns * runsFactor()));
   const happenings = Object.keys({
     [undone]: {},
     [forgotten]: {},
