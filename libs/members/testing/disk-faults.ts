@@ -66,7 +66,10 @@ export const withDiskReadings = (engine: Engine, node: SimulatedNode): Engine =>
     const facts = (await engine.observe(context)) as Facts<{ ok?: boolean; disk?: DiskReading }>;
     for (const { name, badDisk } of node.running()) {
       const report = facts.members[name];
-      if (badDisk && report && (report.ok || badDisk.kind === 'silent'))
+      if (!badDisk || !report) continue;
+      // A report may consist of several answers, and have no `ok` of its own. The member has answered if it has a role.
+      const hasAnswered = report.ok ?? engine.roles?.(facts)?.[name] !== undefined;
+      if (hasAnswered || badDisk.kind === 'silent')
         facts.members[name] = { ...report, disk: readingOf(badDisk, node.nowMs()) };
     }
     const unresponsive = node
