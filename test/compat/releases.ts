@@ -1,8 +1,8 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, renameSync, rmSync } from 'node:fs';
 
-/** Every release so far, by its commit, the oldest first. The first two call themselves 0.1.0, then come 0.2.0 to 0.4.0. */
-export const releases = ['f25e926', '69c6756e', '18538203', '7cd2b132', '90858537'];
+/** Every release so far, by its commit, the oldest first. The first two call themselves 0.1.0, then come 0.2.0 to 0.5.0. */
+export const releases = ['f25e926', '69c6756e', '18538203', '7cd2b132', '90858537', '2cd8b83d'];
 
 /** The folder with the sources and dependencies of a release. It is made once, from git. */
 export function checkoutOf(commit: string): string {

@@ -20,6 +20,7 @@ import { shareCpuEvenly } from '../lifecycles/cpu-share.ts';
 import { etcdLifecycle } from '../lifecycles/etcd.ts';
 import { type Lifecycle, phases } from '../lifecycles/lifecycle.ts';
 import { type RunningCluster, runningCluster, watchedCluster } from '../lifecycles/running-cluster.ts';
+import { shortestLifecycles } from '../lifecycles/shortest.ts';
 import { namesOf } from '../look.ts';
 import { secretOf, sideOf } from '../postgres-source.ts';
 import { releaseAdoption } from '../release-adoption.ts';
@@ -44,10 +45,12 @@ const isEarly = isFirst || isSecond;
 const isBefore040 = isEarly || ['18538203', '7cd2b132'].includes(fromRelease);
 /** `yes` saves the release's fixtures before the upgrade. `only` then stops. */
 const { SAVE_FIXTURES } = process.env;
+/** Each cluster comes from its shortest manifest, so it depends on the release's defaults. */
+const isShortest = process.env['SHORTEST'] === 'yes';
 const long = { timeout: 3_600_000 };
 const hasArchive = ({ engine }: Lifecycle) =>
-  ['postgres', 'mysql', ...(isEarly ? [] : ['mongodb'])].includes(engine);
-const isEncrypted = ({ engine }: Lifecycle) => !isEarly && ['etcd', 'mongodb'].includes(engine);
+  !isShortest && ['postgres', 'mysql', ...(isEarly ? [] : ['mongodb'])].includes(engine);
+const isEncrypted = ({ engine }: Lifecycle) => !isEarly && !isShortest && ['etcd', 'mongodb'].includes(engine);
 await stage.apply(secretOf('backup-key', { key: fixtureKey }));
 
 function forRelease(name: string, lifecycle: Lifecycle): Lifecycle {
@@ -61,7 +64,7 @@ function forRelease(name: string, lifecycle: Lifecycle): Lifecycle {
   const more =
     hasArchive(lifecycle) || isEncrypted(lifecycle)
       ? { backup }
-      : lifecycle.engine === 'mongodb'
+      : lifecycle.engine === 'mongodb' && isEarly
         ? { pod: { env } }
         : {};
   return { ...lifecycle, spec: mergePatch(lifecycle.spec, more) as object };
@@ -73,7 +76,11 @@ function withSnapshots(lifecycle: Lifecycle): Lifecycle {
   return { ...lifecycle, members: 2, spec: mergePatch(lifecycle.spec, own) as object };
 }
 
-const lifecycles = new Map(chosenLifecycles(isFirst ? ['etcd'] : undefined));
+const lifecycles = new Map(
+  isShortest
+    ? shortestLifecycles(process.env['LIFE']?.split(','))
+    : chosenLifecycles(isFirst ? ['etcd'] : undefined),
+);
 const postgres = lifecycles.get('postgres');
 if (postgres && !isBefore040) lifecycles.set('snapshot', withSnapshots(postgres));
 const clusters = [...lifecycles].map(([name, lifecycle]) =>
@@ -85,7 +92,7 @@ const source = isEarly ? undefined : clusters.find(({ name }) => name === 'postg
 const standby = source && watchedCluster(seen, 'standby', source.lifecycle);
 const [east, west] = [sideOf(seen, 'postgres'), sideOf(seen, 'standby')];
 /** Tenants and staging copies came with 0.3.0. */
-const team = isEarly || fromRelease === '18538203' ? undefined : await teamOf(stage, 'shop');
+const team = isEarly || isShortest || fromRelease === '18538203' ? undefined : await teamOf(stage, 'shop');
 const withTenant = clusters.filter(({ name }) => name in tenantResources);
 const staging = team && source && watchedCluster(seen, 'staging', source.lifecycle);
 const adoption = lifecycles.has('redis') && !isBefore040 ? releaseAdoption(seen, 'adopted') : undefined;
