@@ -9,14 +9,14 @@
 #
 # The pods of backups and restores run Quorate's image, so k3s needs a copy of it:
 #
-#   docker save quorate:0.5.0 | docker compose exec -T k3s ctr --namespace k8s.io images import -
+#   docker save quorate:0.6.0 | docker compose exec -T k3s ctr --namespace k8s.io images import -
 #
 # "docker compose down" stops everything. Add "--volumes" to delete all data.
 
 # The services share the k3s network namespace, to reach pod IPs and the kubeconfig's API server at https://127.0.0.1:6443.
 # So no two of them can listen on the same port, and they must be restarted whenever k3s restarts.
 x-service: &service
-  image: quorate:0.5.0
+  image: quorate:0.6.0
   # No registry has it. The service "watcher" builds it: two builds of one tag would race.
   pull_policy: never
   network_mode: service:k3s

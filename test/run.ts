@@ -39,7 +39,7 @@ const all: Part[] = [
   },
   {
     name: 'unit',
-    about: 'plans and parsers; the fixtures of earlier releases, and the public surface',
+    about: 'plans and parsers; the fixtures of earlier releases, and the manual of the last one',
     commands: [nodeTest(3, [...groups.map((group) => `test/shared-process/${group}.ts`), ...isolatedTests])],
     needsOnlyNode: true,
   },

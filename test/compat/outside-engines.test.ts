@@ -22,7 +22,6 @@ import { scenarioWith } from '../../libs/members/testing/scenario.ts';
 import { movedModules } from '../../libs/sdk/moved.ts';
 import { watchedKinds } from '../../services/watcher/watcher.ts';
 import { fixturesOf } from './fixtures.ts';
-import { promised } from './surface.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'quorate-outside-'));
 after(() => rmSync(folder, { recursive: true }));
@@ -82,13 +81,9 @@ for (const { release, path: archive } of fixturesOf('sources.json.gz'))
     assert.partialDeepStrictEqual((await pass()).status?.conditions, [{ type: 'Available', status: 'True' }]);
   });
 
-test('the loader resolves every promised import, and every moved module', async () => {
-  const imports = promised()
-    .filter((line) => line.startsWith('import '))
-    .map((line) => line.split(' '))
-    .map(([, path, name], index) => `import { ${name} as promised${index} } from '${path}';`);
+test('the loader resolves every moved module', async () => {
   const moved = Object.keys(movedModules).map((path) => `import 'quorate/libs/${path}';`);
-  await outsideEngines(written('imports', [...imports, ...moved, released].join('\n')));
+  await outsideEngines(written('imports', [...moved, released].join('\n')));
   for (const path of Object.keys(movedModules)) assert.ok(!existsSync(`libs/${path}`), `${path} is shadowed`);
 });
 

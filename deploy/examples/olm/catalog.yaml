@@ -6,4 +6,4 @@ defaultChannel: alpha
 schema: olm.channel
 package: quorate
 name: alpha
-entries: [{ name: quorate.v0.5.0, skipRange: <0.5.0 }]
+entries: [{ name: quorate.v0.6.0, skipRange: <0.6.0 }]

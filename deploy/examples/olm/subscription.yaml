@@ -8,7 +8,7 @@ kind: CatalogSource
 metadata: { name: quorate, namespace: quorate }
 spec:
   sourceType: grpc
-  image: registry.example/quorate-catalog:0.5.0
+  image: registry.example/quorate-catalog:0.6.0
 ---
 # Without targetNamespaces, Quorate manages clusters in all namespaces.
 apiVersion: operators.coreos.com/v1

@@ -1,4 +1,4 @@
-/** Frozen as 0.4.0 has it: no name is added or removed. These are the pure ones. See docs/reference/compatibility.md. */
+/** Frozen as 0.4.0 has it: no name is added or removed. These are the pure ones. */
 
 export { versions } from '../../engines/versions.ts';
 export { entry, errorsOf, messageOf, QuorateError } from '../../errors/catalogue.ts';
