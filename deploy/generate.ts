@@ -111,8 +111,6 @@ generate('docs/reference/metrics.md', metricsMarkdown());
 if (!process.argv.includes('--without-helm')) {
   generate('deploy/manifests/quorate.yaml', await manifests());
   generate('deploy/manifests/optional/quorate-with-logins.yaml', await manifestsWithLogins());
-  await generatePolicy('deletion-protection', 'Enforces spec.deletionProtection');
-  await generatePolicy('adoption-guard', 'Guards the objects of spec.source.adopt');
 }
 generate('deploy/manifests/optional/argocd-cm.yaml', argoHealthChecks());
 
@@ -137,16 +135,6 @@ async function render(...flags: string[]): Promise<string> {
   });
   // Helm 4 leaves blank lines at the end of a document, and Helm 3 does not.
   return rendered.replaceAll(/\n+(?=---\n|$)/g, '\n');
-}
-
-/** A file of its own, because Kubernetes before 1.30 would refuse it. */
-async function generatePolicy(name: string, purpose: string): Promise<void> {
-  const kind = 'admissionregistration.k8s.io/v1/ValidatingAdmissionPolicy';
-  const rendered = await render('--api-versions', kind, '--show-only', `templates/${name}.yaml`);
-  generate(
-    `deploy/manifests/optional/${name}.yaml`,
-    `# ${purpose}. Rendered by "npm run generate".\n${rendered}`,
-  );
 }
 
 function argoHealthChecks(): string {

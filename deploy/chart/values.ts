@@ -28,7 +28,7 @@ const autoscaling = group('Adds workers while tasks are queued. Requires the siz
 const policy = (description: string) => z.boolean().default(false).describe(description);
 
 const policies = group(
-  'Rules for all clusters, which the API server enforces (docs/operations/tenants.md). They need Kubernetes 1.30.',
+  'Rules for all clusters, which the API server enforces (docs/operations/tenants.md).',
   {
     requireTls: policy('Refuses a database without TLS for clients.'),
     requireAuthentication: policy('Refuses a database whose clients need no password or certificate.'),

@@ -1351,7 +1351,7 @@ spec:
                   required:
                     - type
                 deletionProtection:
-                  description: While true, the API server refuses to delete this resource. Requires Kubernetes 1.30.
+                  description: While true, the API server refuses to delete this resource.
                   type: boolean
                 stopped:
                   description: While true, the cluster has no pods. Its PVCs, passwords and CA are kept.

@@ -2,16 +2,22 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'yaml';
 import type { KubeObject } from '../../libs/kube/object.ts';
+import { policyTypeOf } from '../../services/worker/policies.ts';
 
 /** The ClusterServiceVersion: the chart's workloads, their RBAC rules, and the list of its CRDs. */
 
 /** The chart is rendered for this namespace, so that every use of it can be found. */
 export const anyNamespace = 'chosen-by-olm';
 
+interface Variable {
+  name: string;
+  value?: string;
+}
+
 interface Container {
   name: string;
   image: string;
-  env?: { name: string; value?: string }[];
+  env?: Variable[];
 }
 
 interface PodSpec {
@@ -42,9 +48,25 @@ function binds(binding: KubeObject, { kind, metadata }: KubeObject): boolean {
   return role.kind === kind && role.name === metadata.name;
 }
 
+const isPolicy = ({ kind }: KubeObject): boolean => kind.startsWith('ValidatingAdmissionPolicy');
+
+/** OLM cannot install admission policies, so the operator gets them as a setting, with the right to apply only these. */
+function policiesOf(objects: KubeObject[]): { setting: Variable; rules: object[] } {
+  const value = JSON.stringify(objects.filter(isPolicy)).replaceAll(`${anyNamespace}-`, '');
+  const policies: KubeObject[] = JSON.parse(value);
+  const rules = [...Map.groupBy(policies, (each) => policyTypeOf(each).plural)].map(([plural, ofKind]) => ({
+    apiGroups: ['admissionregistration.k8s.io'],
+    resources: [plural],
+    resourceNames: ofKind.map(({ metadata }) => metadata.name),
+    verbs: ['create', 'patch'],
+  }));
+  return { setting: { name: 'QUORATE_ADMISSION_POLICIES', value }, rules };
+}
+
 /** OLM creates the ServiceAccounts, roles and bindings from the permissions. */
 export const isPartOfCsv = (object: KubeObject, all: KubeObject[]): boolean =>
   isWorkload(object) ||
+  isPolicy(object) ||
   isBinding(object) ||
   object.kind === 'ServiceAccount' ||
   all.filter(isBinding).some((binding) => binds(binding, object));
@@ -84,8 +106,11 @@ function inOwnNamespace(container: Container): object {
 }
 
 /** OLM runs only Deployments. With `Recreate`, an upgrade ends the old pod first, as a StatefulSet does. */
-function deployment({ kind, metadata, spec }: KubeObject): object {
+function deployment({ kind, metadata, spec }: KubeObject, setting: Variable): object {
   const { replicas, selector, strategy, template } = spec as Workload;
+  const containers = template.spec.containers
+    .map((each) => (each.name === 'operator' ? { ...each, env: [...(each.env ?? []), setting] } : each))
+    .map(inOwnNamespace);
   return {
     name: metadata.name,
     label: metadata.labels,
@@ -95,7 +120,7 @@ function deployment({ kind, metadata, spec }: KubeObject): object {
       strategy: kind === 'StatefulSet' ? { type: 'Recreate' } : strategy,
       template: {
         ...template,
-        spec: { ...template.spec, containers: template.spec.containers.map(inOwnNamespace) },
+        spec: { ...template.spec, containers },
       },
     },
   };
@@ -115,6 +140,7 @@ function owned({ metadata: { name }, spec }: KubeObject): object[] {
 export function clusterServiceVersion(objects: KubeObject[], samples: KubeObject[], version: string): object {
   const chart = parse(readFileSync(join(import.meta.dirname, '../helm/quorate/Chart.yaml'), 'utf8'));
   const crds = objects.filter(({ kind }) => kind === 'CustomResourceDefinition');
+  const policies = policiesOf(objects);
   const workloads = objects.filter(isWorkload);
   const containers = workloads.flatMap(({ spec }) => {
     const { containers: main, initContainers = [] } = (spec as Workload).template.spec;
@@ -159,9 +185,9 @@ export function clusterServiceVersion(objects: KubeObject[], samples: KubeObject
       install: {
         strategy: 'deployment',
         spec: {
-          clusterPermissions: permissions(objects, 'ClusterRoleBinding'),
+          clusterPermissions: permissions(objects, 'ClusterRoleBinding', policies.rules),
           permissions: permissions(objects, 'RoleBinding', [fixedUid]),
-          deployments: workloads.map(deployment),
+          deployments: workloads.map((each) => deployment(each, policies.setting)),
         },
       },
     },

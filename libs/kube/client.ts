@@ -15,7 +15,6 @@ import {
 import { isPossibleName, type Labels, pathOf, selectorOf } from './path.ts';
 import { createRateLimit, type RateLimit } from './rate-limit.ts';
 import { type Asked, openRequests } from './request.ts';
-import { createServedVersions } from './served.ts';
 import { sharePodParts } from './shared-parts.ts';
 
 export interface WatchableKube extends Kube {
@@ -109,19 +108,16 @@ export function connectKube(options: ConnectOptions): WatchableKube {
   const requests = openRequests(access, { userAgent: ourName, timeoutMs, turn });
   const trying = options.dryRun ? { dryRun: 'All' } : {};
   const writing = { fieldManager, ...trying, ...(options.isStrict && { fieldValidation: 'Strict' }) };
-  const served = createServedVersions(requests);
 
-  /** Uses the API version that the server offers. */
-  async function ask(type: ResourceType, { at = [], ...asked }: Asking) {
-    const path = pathOf(await served(type, asked.signal), ...at);
-    return requests.ask({ ...asked, path });
+  function ask(type: ResourceType, { at = [], ...asked }: Asking): Promise<Reply> {
+    return requests.ask({ ...asked, path: pathOf(type, ...at) });
   }
   async function object(type: ResourceType, asking: Asking): Promise<KubeObject> {
     return readObject(type, await ask(type, asking));
   }
-  const sent = async (type: ResourceType, given: KubeObject, signal?: AbortSignal) => ({
+  const sent = (type: ResourceType, given: KubeObject): KubeObject => ({
     ...given,
-    apiVersion: apiVersionOf(await served(type, signal)),
+    apiVersion: apiVersionOf(type),
   });
 
   async function list(type: ResourceType, options: Parameters<Kube['list']>[1] = {}): Promise<Listed> {
@@ -221,16 +217,16 @@ export function connectKube(options: ConnectOptions): WatchableKube {
     },
     async create(type, created, signal) {
       const { namespace } = created.metadata;
-      const body = await sent(type, created, signal);
+      const body = sent(type, created);
       return object(type, { method: 'POST', at: [namespace], query: writing, body, signal });
     },
     async dryRunCreate(type, created, signal) {
-      const [body, query] = [await sent(type, created, signal), { ...writing, dryRun: 'All' }];
+      const [body, query] = [sent(type, created), { ...writing, dryRun: 'All' }];
       return object(type, { method: 'POST', at: [created.metadata.namespace], query, body, signal });
     },
     async apply(type, applied, signal) {
       const { namespace, name } = applied.metadata;
-      const body = await sent(type, applied, signal);
+      const body = sent(type, applied);
       return patched(type, { at: [namespace, name], contentType: applyPatch, body, signal }, { force: true });
     },
     patch(type, namespace, name, patch, signal) {
@@ -263,7 +259,7 @@ export function connectKube(options: ConnectOptions): WatchableKube {
         ...(labels === undefined ? {} : { labelSelector: selectorOf(labels) }),
         ...(fields && { fieldSelector: selectorOf(fields) }),
       };
-      const path = pathOf(await served(type, signal), namespace);
+      const path = pathOf(type, namespace);
       return requests.stream({ method: 'GET', path, query, signal });
     },
     async logs({ namespace, name, container }, { tailLines, previous = false, signal }) {
@@ -301,7 +297,7 @@ export function connectKube(options: ConnectOptions): WatchableKube {
   };
 }
 
-/** Returns the object in the type's own version. Throws for an error response. */
+/** Throws for an error response. */
 function readObject(type: ResourceType, reply: Reply): KubeObject {
   if (reply.status >= 300) throw failureOf(reply);
   const object = reply.body as Partial<KubeObject> | null;

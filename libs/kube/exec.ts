@@ -9,7 +9,7 @@ export interface ExecResult {
   output: string;
 }
 
-/** Supported by all API servers from 1.20 on. The first byte of a message is its channel. */
+/** The first byte of a message is its channel. */
 const protocol = 'v4.channel.k8s.io';
 const statusChannel = 3;
 

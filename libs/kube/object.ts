@@ -41,8 +41,6 @@ export interface ResourceType {
   kind: string;
   plural: string;
   namespaced: boolean;
-  /** Versions of the same shape for API servers that do not serve `version` yet, newest first. */
-  olderVersions?: readonly string[];
   subresource?: string;
 }
 
@@ -66,14 +64,12 @@ export const resourceTypes = {
     plural: 'persistentvolumeclaims',
     namespaced: true,
   },
-  /** Kubernetes 1.20 serves only v1beta1, from 1.25 on only v1 is left. */
   budget: {
     group: 'policy',
     version: 'v1',
     kind: 'PodDisruptionBudget',
     plural: 'poddisruptionbudgets',
     namespaced: true,
-    olderVersions: ['v1beta1'],
   },
   networkPolicy: {
     group: 'networking.k8s.io',

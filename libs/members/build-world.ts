@@ -31,7 +31,7 @@ export function worldOf<Spec, MemberStatus>(
   const template = {
     ...withPassword(withTenants(asked, facts), facts),
     ...(exposed && { exposed }),
-    // If the resource is deleted in spite of its protection, as it can be before Kubernetes 1.30, the PVCs stay for ten years.
+    // If the resource is deleted in spite of its protection, as it can be without the admission policy, the PVCs stay for ten years.
     ...(deletionProtection && { keepAfterDelete: '3650d' }),
   };
   const { uid } = resource;

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { retentionSettings } from '../../libs/bus/retention.ts';
 import { clusterWideAnnotations } from '../../libs/engines/index.ts';
+import type { KubeObject } from '../../libs/kube/object.ts';
 import { channelLabel, mainChannel } from '../../libs/reconciler/channel.ts';
 import { redisSettings, settings } from '../../libs/service/config.ts';
 import { digestSettings } from '../../libs/service/digest-key.ts';
@@ -117,6 +118,20 @@ export const workerSettings = settings.extend({
     .optional()
     .describe(
       'For a spare operator with its own NATS: the NATS to which it moves its history before it releases the Lease.',
+    ),
+  QUORATE_ADMISSION_POLICIES: z
+    .string()
+    .transform((text, context): KubeObject[] => {
+      try {
+        return JSON.parse(text);
+      } catch {
+        context.addIssue('use a JSON list of objects');
+        return z.NEVER;
+      }
+    })
+    .optional()
+    .describe(
+      'Admission policies and their bindings, as a JSON list, which the worker applies before it starts. The OLM bundle sets it.',
     ),
   QUORATE_NATS_LOGIN: passwordSecret('NATS_PASSWORD'),
   QUORATE_REDIS_LOGIN: passwordSecret('REDIS_PASSWORD'),

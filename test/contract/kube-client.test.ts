@@ -191,31 +191,6 @@ describe('the Kubernetes client', () => {
     );
   });
 
-  test('falls back transparently to an older API version of a kind', async () => {
-    const { budget } = resourceTypes;
-    const asked: string[] = [];
-    const sent = {
-      apiVersion: 'policy/v1',
-      kind: 'PodDisruptionBudget',
-      metadata: { name: 'a', namespace: 'n' },
-    };
-    const stored = { ...sent, apiVersion: 'policy/v1beta1' };
-    await withApi(
-      (request, response) => {
-        asked.push(`${request.method} ${request.url.split('?')[0]}`);
-        if (request.body !== '') assert.equal(JSON.parse(request.body).apiVersion, stored.apiVersion);
-        const versions = [{ groupVersion: 'policy/v1beta1', version: 'v1beta1' }];
-        reply(response, 200, request.url === '/apis/policy' ? { kind: 'APIGroup', versions } : stored);
-      },
-      async (kube) => {
-        assert.equal((await kube.apply(budget, sent)).apiVersion, 'policy/v1');
-        assert.equal((await kube.get(budget, 'n', 'a'))?.apiVersion, 'policy/v1');
-      },
-    );
-    const path = '/apis/policy/v1beta1/namespaces/n/poddisruptionbudgets/a';
-    assert.deepEqual(asked, ['GET /apis/policy', `PATCH ${path}`, `GET ${path}`]);
-  });
-
   test('reports what rejected a write: a quota, a cluster policy, an unreachable webhook, or RBAC', async () => {
     const cases = [
       [

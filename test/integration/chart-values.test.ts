@@ -200,22 +200,16 @@ describe('the values of the chart', () => {
     assert.deepEqual(await sampling({ usage: { everyMinutes: 0 } }), ['0', false]);
   });
 
-  test('uses the PDB version that Kubernetes serves', async () => {
-    for (const [kubeVersion, apiVersion, evicts] of [
-      ['1.20.2', 'policy/v1beta1', undefined],
-      ['1.21.0', 'policy/v1', undefined],
-      ['1.35.0', 'policy/v1', 'AlwaysAllow'],
-    ] as const) {
-      const budgets = (await render(replicated, kubeVersion)).filter(
-        ({ kind }) => kind === 'PodDisruptionBudget',
-      );
-      assert.equal(budgets.length, 3);
-      for (const budget of budgets) {
-        assert.equal(budget.apiVersion, apiVersion);
-        const { unhealthyPodEvictionPolicy } = budget['spec'] as { unhealthyPodEvictionPolicy?: string };
-        assert.equal(unhealthyPodEvictionPolicy, evicts);
-      }
-    }
+  test('lets a drain evict the pods of a service that is not ready', async () => {
+    const budgets = (await render(replicated)).filter(({ kind }) => kind === 'PodDisruptionBudget');
+    assert.deepEqual(
+      budgets.map(({ spec }) => Object(spec).unhealthyPodEvictionPolicy),
+      ['AlwaysAllow', 'AlwaysAllow', 'AlwaysAllow'],
+    );
+  });
+
+  test('refuses a Kubernetes without admission policies', async () => {
+    await assert.rejects(render({}, '1.29.15'), /requires kubeVersion: >=1\.30/);
   });
 
   test('installs no server if an existing one is given, and reads its credentials from Secrets', async () => {
@@ -267,7 +261,7 @@ describe('the values of the chart', () => {
 
   test('with KEDA, scales the workers by queue length', async () => {
     const listName = new QueueKeys(queuePrefix).toKey(queueName('local'), 'prioritized');
-    const bundled = await render(autoscaled, '1.20.2', keda);
+    const bundled = await render(autoscaled, '1.30.0', keda);
     const existing = await render({ ...existingServers, ...autoscaled }, '1.35.0', keda);
     const trigger = (objects: KubeObject[]) => {
       const spec = objects.find(({ kind }) => kind === 'ScaledObject')?.['spec'];

@@ -28,7 +28,6 @@ import {
 /** Typical installations. */
 const cases: [what: string, rendering: Parameters<typeof render>][] = [
   ['the defaults', [{}]],
-  ['the defaults on 1.20', [{}, '1.20.2']],
   ['existing servers', [existingServers]],
   ['an existing NATS', [{ nats: existingServers.nats }]],
   [
@@ -36,7 +35,7 @@ const cases: [what: string, rendering: Parameters<typeof render>][] = [
     [{ redis: existingServers.redis, nats: { persistence: { enabled: false } } }],
   ],
   ['existing servers with KEDA', [{ ...existingServers, ...autoscaled }, '1.35.0', keda]],
-  ['bundled servers with KEDA on 1.20', [autoscaled, '1.20.2', keda]],
+  ['bundled servers with KEDA on 1.30', [autoscaled, '1.30.0', keda]],
   ['a HorizontalPodAutoscaler', [autoscaled]],
   ['a ServiceMonitor', [{ serviceMonitor: { enabled: true, labels: { release: 'prometheus' } } }]],
   ['traces', [{ tracing: { endpoint: 'http://collector:4318', share: 0.1, existingSecret: 'headers' } }]],
@@ -106,12 +105,12 @@ describe('the chart', () => {
   everywhere('has only fields that the newest Kubernetes knows', (object) => {
     const version = object.apiVersion.split('/').at(-1) ?? '';
     const model = `${version.charAt(0).toUpperCase()}${version.slice(1)}${object.kind}`;
-    // Only a real API server can validate third-party kinds and old API versions.
+    // Only a real API server can validate third-party kinds.
     if (modelFields(model)) assert.deepEqual(unknownFields(object, model), []);
   });
 
   everywhere('has every object in a namespace, and never without one that it needs', ({ kind, metadata }) => {
-    const isOfCluster = /^(Cluster|CustomResource)/.test(kind);
+    const isOfCluster = /^(Cluster|CustomResource|ValidatingAdmission)/.test(kind);
     assert.equal(metadata.namespace === undefined, isOfCluster);
   });
 
@@ -270,19 +269,6 @@ describe('the chart', () => {
     // So that the watcher does not mistake Quorate's own pods for members.
     assert.notEqual(spec.template.metadata.labels[labels.managedBy], labels.managedByValue);
   });
-
-  everywhere(
-    'names the protocol of ports, which 1.20 has no default for in a server-side apply',
-    (object) => {
-      const { ports = [] } = (object['spec'] ?? {}) as { ports?: { protocol?: string }[] };
-      const containers = workloadsOf([object]).flatMap(({ spec }) => spec.template.spec.containers);
-      const all = [
-        ...(object.kind === 'Service' ? ports : []),
-        ...containers.flatMap((each) => each.ports ?? []),
-      ];
-      for (const port of all) assert.ok(port.protocol, JSON.stringify(port));
-    },
-  );
 
   everywhere('selects only pods that exist', (object, among) => {
     const spec = (object['spec'] ?? {}) as { selector?: Selector; podSelector?: Selector };

@@ -85,15 +85,10 @@ describe('documentation', () => {
   test('every example of chart values is valid', async () => {
     const values = examples.filter((example) => !isResource(example));
     assert.ok(values.length >= 3);
-    const apis = ['admissionregistration.k8s.io/v1/ValidatingAdmissionPolicy'];
-    const defaults = JSON.stringify(await render({}, undefined, apis));
+    const defaults = JSON.stringify(await render({}));
     for (const example of values) {
       const report = JSON.stringify(example);
-      assert.notEqual(
-        JSON.stringify(await render(example, undefined, apis)),
-        defaults,
-        `changes nothing: ${report}`,
-      );
+      assert.notEqual(JSON.stringify(await render(example)), defaults, `changes nothing: ${report}`);
     }
   });
 

@@ -80,6 +80,11 @@ test('OLM installs the bundle, and Quorate then backs up and restores a cluster'
       .run('get', 'csv', `quorate.v${version}`, '-n', 'quorate', '-o', 'jsonpath={.status.phase}')
       .catch(() => '');
   await until('OLM reports success', async () => (await phase()) === 'Succeeded', 300_000);
+  await kubectl.run(
+    'get',
+    'validatingadmissionpolicy,validatingadmissionpolicybinding',
+    'quorate-deletion-protection',
+  );
   await backsUpAndRestores('olm');
   assert.equal(await phase(), 'Succeeded');
   await kubectl.run('exec', '-n', 'quorate', 'deployment/quorate-operator', '--', 'quorate', 'status');

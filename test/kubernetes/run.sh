@@ -1,4 +1,4 @@
-# Shared by four-nodes.sh and oldest.sh. They set `kube` before they source this, and `nodes` before `run_tests`.
+# Sourced by four-nodes.sh, which sets `kube` before, and `nodes` before `run_tests`.
 # shellcheck shell=bash disable=SC2154
 set -euo pipefail
 cd "$(dirname "$0")/../.."

@@ -8,6 +8,9 @@ import { bundleFiles, writeBundle } from '../../deploy/release/olm.ts';
 import { ensurePrograms } from '../../services/cli/toolchain/ensure.ts';
 import { buildGoPrograms } from '../images/go.ts';
 import { freshFolder } from '../support/command.ts';
+import { reply, startScriptedApi } from '../support/kube-api.ts';
+import { startService } from '../support/service-process.ts';
+import { until } from '../support/wait.ts';
 
 const csvFile = 'manifests/quorate.clusterserviceversion.yaml';
 
@@ -34,6 +37,43 @@ test('the bundle owns every CRD, and runs the given image in any namespace', asy
     assert.match(JSON.stringify(env), /"QUORATE_NAMESPACE","value":"\$\(POD_NAMESPACE\)"/);
     assert.ok(JSON.stringify(clusterPermissions).includes(`"${template.spec.serviceAccountName}"`));
   }
+});
+
+test("the bundle's operator applies the admission policies before anything else, within its rights", async (t) => {
+  const { spec } = parse(readFileSync(join(await bundle(t), csvFile), 'utf8'));
+  const { deployments, clusterPermissions } = spec.install.spec;
+  const { serviceAccountName, containers } = deployments[0].spec.template.spec;
+  const rules: { resources: string[]; resourceNames?: string[]; verbs: string[] }[] = clusterPermissions.find(
+    (each: { serviceAccountName: string }) => each.serviceAccountName === serviceAccountName,
+  ).rules;
+  const requests: string[] = [];
+  const api = await startScriptedApi(({ method, url, body }, response) => {
+    const [resource = '', name = ''] = url.replace(/\?.*/, '').split('/').slice(-2);
+    const verbs = rules
+      .filter(({ resources, resourceNames }) => resources.includes(resource) && resourceNames?.includes(name))
+      .flatMap((rule) => rule.verbs);
+    // OLM may grant the rights after the pod has started.
+    const isAllowed = requests.length > 0 && verbs.includes('create') && verbs.includes('patch');
+    requests.push(`${isAllowed ? 200 : 403} ${method} ${resource} ${name}`);
+    reply(response, isAllowed ? 200 : 403, isAllowed ? JSON.parse(body) : { kind: 'Status' });
+  });
+  t.after(() => api.stop());
+  startService(t, [process.execPath, 'services/operator/main.ts'], {
+    KUBECONFIG: api.kubeconfigPath,
+    QUORATE_ADMISSION_POLICIES: containers[0].env.find(
+      ({ name }: { name: string }) => name === 'QUORATE_ADMISSION_POLICIES',
+    ).value,
+    // The next thing that it asks for.
+    QUORATE_NATS_LOGIN: 'quorate/login',
+  });
+  await until('it goes on', () => requests.includes('403 GET secrets login'), 60_000);
+  const applied = requests.slice(1, requests.indexOf('403 GET secrets login'));
+  assert.deepEqual(
+    applied.toSorted(),
+    ['validatingadmissionpolicies', 'validatingadmissionpolicybindings'].flatMap((resource) =>
+      ['adoption-guard', 'deletion-protection'].map((name) => `200 PATCH ${resource} quorate-${name}`),
+    ),
+  );
 });
 
 test('what OLM cannot install fails the release', () => {

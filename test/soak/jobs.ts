@@ -120,19 +120,6 @@ export function longJobs(seed: number): Job[] {
       ...nodeTest(1, ['test/contract/store.test.ts', 'test/contract/seaweedfs/buckets.test.ts']),
     ),
     job('console/long-recording', 'env', 'RECORDS=100000', node, 'test/run.ts', 'console'),
-    ...(process.env['KUBE_OLDEST']
-      ? [
-          job(
-            'kubernetes/oldest',
-            'test/kubernetes/oldest.sh',
-            'smoke',
-            'admission',
-            'example',
-            'installed',
-            'sizes',
-          ),
-        ]
-      : []),
   ];
 }
 

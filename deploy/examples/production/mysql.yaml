@@ -46,4 +46,4 @@ spec:
       s3: { bucket: backups, region: us-east-1, secret: backup-store }
   maintenance:                               # Restarts and upgrades wait for it. Failovers do not.
     windows: [{ schedule: "0 4 * * SUN", duration: 3h }]
-  deletionProtection: true                   # Needs Kubernetes 1.30.
+  deletionProtection: true

@@ -4,4 +4,4 @@ description: Runs stateful applications on Kubernetes, and can always say what i
 type: application
 version: 0.6.0
 appVersion: 0.6.0
-kubeVersion: ">=1.20.0-0"
+kubeVersion: ">=1.30.0-0"

@@ -327,8 +327,7 @@ userRoles:
   # Creates the ClusterRoles.
   enabled: true
 
-# Rules for all clusters, which the API server enforces (docs/operations/tenants.md). They need
-# Kubernetes 1.30.
+# Rules for all clusters, which the API server enforces (docs/operations/tenants.md).
 policies:
   # Refuses a database without TLS for clients.
   requireTls: false

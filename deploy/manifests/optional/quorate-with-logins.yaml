@@ -1465,3 +1465,153 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: standby
+---
+# Source: quorate/templates/adoption-guard.yaml
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: quorate-quorate-adoption-guard
+  labels:
+    app.kubernetes.io/name: quorate
+    app.kubernetes.io/instance: quorate
+    app.kubernetes.io/component: adoption-guard
+    app.kubernetes.io/version: "0.6.0"
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    objectSelector:
+      matchExpressions:
+        - key: quorate.io/adopt-into
+          operator: Exists
+    resourceRules:
+      - apiGroups: [""]
+        apiVersions: ["*"]
+        resources: ["services"]
+        operations: ["UPDATE","DELETE"]
+      - apiGroups: [""]
+        apiVersions: ["*"]
+        resources: ["secrets","persistentvolumeclaims"]
+        operations: ["DELETE"]
+      - apiGroups: ["apps"]
+        apiVersions: ["*"]
+        resources: ["statefulsets","deployments"]
+        operations: ["UPDATE","DELETE"]
+  # It guards against Helm and GitOps controllers, and is no access control: whoever may edit an object may remove its label.
+  matchConditions:
+    - name: is-adopted
+      expression: "'quorate.io/adopt-into' in oldObject.metadata.?labels.orValue({})"
+    - name: not-by-quorate
+      expression: "request.operation == 'DELETE' || request.?options.?fieldManager.orValue('') != 'quorate'"
+  variables:
+    - name: isWorkload
+      expression: "request.kind.group == 'apps'"
+    - name: remedy
+      expression: >-
+        ', because ' + oldObject.metadata.labels['quorate.io/adopt-into'] + ' has adopted it. Remove the old database from its chart
+        or repository. For Helm, run "quorate adopt" again before that. To lift this guard, remove the label quorate.io/adopt-into'
+  validations:
+    - expression: >-
+        request.operation != 'DELETE' || has(namespaceObject.metadata.deletionTimestamp)
+        || (variables.isWorkload && oldObject.spec.replicas == 0)
+      messageExpression: "'it must not be deleted' + variables.remedy"
+      reason: Forbidden
+    - expression: >-
+        request.operation != 'UPDATE' || variables.isWorkload
+        || !('quorate.io/cluster' in oldObject.spec.?selector.orValue({}) || 'quorate.io/leads-to' in oldObject.metadata.?annotations.orValue({}))
+        || (object.spec.?selector.orValue({}) == oldObject.spec.?selector.orValue({})
+        && object.spec.?ports.orValue([]).map(p, p.targetPort) == oldObject.spec.?ports.orValue([]).map(p, p.targetPort))
+      messageExpression: "'its selector and target ports must stay' + variables.remedy"
+      reason: Forbidden
+    - expression: >-
+        request.operation != 'UPDATE' || !variables.isWorkload || object.spec.replicas == 0 || oldObject.spec.replicas > 0
+        || !('quorate.io/before-adoption' in oldObject.metadata.?annotations.orValue({}))
+      messageExpression: "'it has outdated data and must stay at zero replicas' + variables.remedy"
+      reason: Forbidden
+---
+# Source: quorate/templates/deletion-protection.yaml
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: quorate-quorate-deletion-protection
+  labels:
+    app.kubernetes.io/name: quorate
+    app.kubernetes.io/instance: quorate
+    app.kubernetes.io/component: deletion-protection
+    app.kubernetes.io/version: "0.6.0"
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+      - apiGroups: [etcd.database.coreos.com]
+        apiVersions: ["*"]
+        resources: [etcdclusters]
+        operations: ["DELETE"]
+      - apiGroups: [quorate.io]
+        apiVersions: ["*"]
+        resources: [redises]
+        operations: ["DELETE"]
+      - apiGroups: [quorate.io]
+        apiVersions: ["*"]
+        resources: [postgreses]
+        operations: ["DELETE"]
+      - apiGroups: [mysql.oracle.com]
+        apiVersions: ["*"]
+        resources: [mysqlclusters]
+        operations: ["DELETE"]
+      - apiGroups: [quorate.io]
+        apiVersions: ["*"]
+        resources: [mongodbs]
+        operations: ["DELETE"]
+      - apiGroups: [quorate.io]
+        apiVersions: ["*"]
+        resources: [zookeepers]
+        operations: ["DELETE"]
+      - apiGroups: [quorate.io]
+        apiVersions: ["*"]
+        resources: [kafkas]
+        operations: ["DELETE"]
+      - apiGroups: [quorate.io]
+        apiVersions: ["*"]
+        resources: [cassandras]
+        operations: ["DELETE"]
+      - apiGroups: [quorate.io]
+        apiVersions: ["*"]
+        resources: [nats]
+        operations: ["DELETE"]
+      - apiGroups: [quorate.io]
+        apiVersions: ["*"]
+        resources: [apps]
+        operations: ["DELETE"]
+  validations:
+    # A terminating namespace loses its pods and PVCs anyway, and would never go.
+    - expression: "!oldObject.spec.?deletionProtection.orValue(false) || has(namespaceObject.metadata.deletionTimestamp)"
+      message: spec.deletionProtection is true. Set it to false first
+      reason: Forbidden
+---
+# Source: quorate/templates/adoption-guard.yaml
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: quorate-quorate-adoption-guard
+  labels:
+    app.kubernetes.io/name: quorate
+    app.kubernetes.io/instance: quorate
+    app.kubernetes.io/component: adoption-guard
+    app.kubernetes.io/version: "0.6.0"
+spec:
+  policyName: quorate-quorate-adoption-guard
+  validationActions: [Deny]
+---
+# Source: quorate/templates/deletion-protection.yaml
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: quorate-quorate-deletion-protection
+  labels:
+    app.kubernetes.io/name: quorate
+    app.kubernetes.io/instance: quorate
+    app.kubernetes.io/component: deletion-protection
+    app.kubernetes.io/version: "0.6.0"
+spec:
+  policyName: quorate-quorate-deletion-protection
+  validationActions: [Deny]

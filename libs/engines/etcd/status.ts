@@ -22,10 +22,7 @@ import { progress, restarting, targetOf } from './situations/upgrade.ts';
 import type { Member } from './topology.ts';
 import type { World } from './world.ts';
 
-/**
- * The status of an EtcdCluster. Pure. It has no empty strings: API servers before 1.21 can treat one as null and reject
- * the whole status.
- */
+/** The status of an EtcdCluster. Pure. */
 export function statusOf(world: World, reason: Reason, decided: Decided): ClusterStatus {
   const { membership, notes, cluster, spec } = world;
   const listed = membership?.members.map((member) => member.name) ?? world.pods.map((pod) => pod.name);

@@ -87,7 +87,7 @@ export async function forecastEdit(looking: ForecastContext, manifest: Manifest)
   const empty = Object.entries(manifest.object['spec'] ?? {}).filter(([, value]) => value === null);
   const notes = [
     ...(isTried ? [] : ['the API server has not validated the edit: RBAC forbids a dry run']),
-    // An API server that was not asked, or is older than 1.25, has not refused them.
+    // An API server that was not asked has not refused them.
     ...unknownFieldsIn(engine.resource, manifest.object).map(
       ({ field, meant }) => `${field} is an unknown field${meant ? `. Did you mean ${meant}?` : ''}`,
     ),

@@ -40,7 +40,7 @@ const sharedFields = {
   deletionProtection: z
     .boolean()
     .optional()
-    .describe('While true, the API server refuses to delete this resource. Requires Kubernetes 1.30.'),
+    .describe('While true, the API server refuses to delete this resource.'),
   stopped: z
     .boolean()
     .optional()

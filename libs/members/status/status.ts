@@ -16,8 +16,6 @@ import { specApplied } from './spec-applied.ts';
 /**
  * Builds the status of Quorate's own kinds: the phase, the members, and the conditions Available, Recovering, Scaling, Upgrading and
  * SpecApplied. An engine overrides the defaults where it knows better, and compose.ts adds the shared rest. Pure.
- *
- * The status has no empty strings: API servers before 1.21 treat them as null.
  */
 
 /** A cluster's health, in terms common to all databases. */

@@ -75,10 +75,7 @@ export function builtinResources(allocateClusterIp: (service: KubeObject) => str
       rules: definitionRules,
     }),
     builtin(named('coordination.k8s.io', 'Lease', 'leases')),
-    ...['v1', 'v1beta1'].map((version) => ({
-      ...builtin({ ...resourceTypes.budget, version }, { shortNames: ['pdb'], status: true }),
-      storageVersion: 'v1',
-    })),
+    builtin(resourceTypes.budget, { shortNames: ['pdb'], status: true }),
     // Stored, and not enforced.
     builtin(resourceTypes.networkPolicy, { shortNames: ['netpol'] }),
     builtin(quotaType, { shortNames: ['quota'], status: true, rules: quotaRules }),

@@ -52,10 +52,7 @@ async function tokenWith(name: string, rules: object[]): Promise<string> {
     },
   ];
   await stage.apply({ apiVersion: 'v1', kind: 'List', items });
-  // The request behind "kubectl create token", which kubectl 1.20 lacks.
-  const request = { apiVersion: 'authentication.k8s.io/v1', kind: 'TokenRequest', spec: {} };
-  const path = `/api/v1/namespaces/${namespace}/serviceaccounts/${name}/token`;
-  return JSON.parse(await stage.feed('create', request, '--raw', path)).status.token;
+  return (await stage.kubectl('create', 'token', name)).trim();
 }
 
 /** Retries until success; reports the error on timeout. */

@@ -70,7 +70,6 @@ test('each policy refuses with its name, and a cluster from before it can still 
   };
   const rendered = await helmOf(stage.bench)(
     ...['template', 'tenants', 'deploy/helm/quorate', '--namespace', namespace],
-    ...['--api-versions', 'admissionregistration.k8s.io/v1/ValidatingAdmissionPolicy'],
     ...['--set-json', `policies=${JSON.stringify(policies)}`, '--show-only', 'templates/policies.yaml'],
   );
   for (const object of parseAllDocuments(rendered).map((each) => each.toJS())) {
@@ -152,7 +151,6 @@ test('each policy refuses with its name, and a cluster from before it can still 
 test('forbidBorrowedSecrets lets a User name only a Secret that its author may read', async () => {
   const rendered = await helmOf(stage.bench)(
     ...['template', 'borrowed', 'deploy/helm/quorate', '--namespace', namespace],
-    ...['--api-versions', 'admissionregistration.k8s.io/v1/ValidatingAdmissionPolicy'],
     ...['--set', 'policies.forbidBorrowedSecrets=true', '--show-only', 'templates/user-secrets-policy.yaml'],
   );
   for (const object of parseAllDocuments(rendered).map((each) => each.toJS())) {

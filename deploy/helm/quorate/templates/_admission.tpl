@@ -1,8 +1,3 @@
-{{/* Non-empty if the API server has ValidatingAdmissionPolicy, as Kubernetes 1.30 and later do. */}}
-{{- define "quorate.hasAdmissionPolicies" -}}
-{{- if .Capabilities.APIVersions.Has "admissionregistration.k8s.io/v1/ValidatingAdmissionPolicy" }}true{{ end }}
-{{- end }}
-
 {{/*
 The binding and the start of a policy for all kinds of clusters in the managed namespaces. Takes a map: root, name,
 operations, and optionally namespaceSelector. With label and rules in place of operations, it is for those objects.

@@ -68,11 +68,6 @@ app.kubernetes.io/instance: {{ .Release.Name }}
 app.kubernetes.io/part-of: quorate-services
 {{- end }}
 
-{{/* The PDB API version. Kubernetes 1.21 added policy/v1, and 1.25 removed policy/v1beta1. */}}
-{{- define "quorate.budgetVersion" -}}
-{{ ternary "policy/v1" "policy/v1beta1" (semverCompare ">=1.21-0" .Capabilities.KubeVersion.Version) }}
-{{- end }}
-
 {{/* The worker autoscaler: keda, hpa, or empty. */}}
 {{- define "quorate.autoscaler" -}}
 {{- with .Values.worker.autoscaling }}

@@ -128,7 +128,7 @@ spec:
 {{- define "quorate.budget" -}}
 {{- $root := index . 0 }}
 {{- if $root.Values.podDisruptionBudgets.enabled }}
-apiVersion: {{ include "quorate.budgetVersion" $root }}
+apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
   name: {{ include "quorate.name" . }}
@@ -137,10 +137,8 @@ metadata:
     {{- include "quorate.labels" . | nindent 4 }}
 spec:
   maxUnavailable: 1
-  {{- if semverCompare ">=1.27-0" $root.Capabilities.KubeVersion.Version }}
   # No pod is ready while NATS or Redis is down. That must not block node drains.
   unhealthyPodEvictionPolicy: AlwaysAllow
-  {{- end }}
   selector:
     matchLabels:
       {{- include "quorate.selector" . | nindent 6 }}

@@ -1,4 +1,4 @@
-{{- if and (include "quorate.hasAdmissionPolicies" .) (eq .Values.channel "main") }}
+{{- if eq .Values.channel "main" }}
 {{- $rules := list
   (dict "apiGroups" (list "") "resources" (list "services") "operations" (list "UPDATE" "DELETE"))
   (dict "apiGroups" (list "") "resources" (list "secrets" "persistentvolumeclaims") "operations" (list "DELETE"))

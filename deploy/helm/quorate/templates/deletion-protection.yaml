@@ -1,4 +1,4 @@
-{{- if and (include "quorate.hasAdmissionPolicies" .) (eq .Values.channel "main") }}
+{{- if eq .Values.channel "main" }}
 {{- include "quorate.admissionPolicy" (dict "root" $ "name" "deletion-protection" "operations" (list "DELETE")) }}
   validations:
     # A terminating namespace loses its pods and PVCs anyway, and would never go.

@@ -26,9 +26,6 @@
 {{- $refusals = append $refusals (list "SPEC.?tls.?issuerRef.?kind.orValue('').endsWith('ClusterIssuer')" "policies.forbidClusterIssuers: use an Issuer of this namespace in spec.tls.issuerRef") }}
 {{- end }}
 {{- if or $refusals $policies.allowedImages }}
-{{- if not (include "quorate.hasAdmissionPolicies" .) }}
-{{- fail "policies: they need Kubernetes 1.30 or later. With helm template, add --api-versions admissionregistration.k8s.io/v1/ValidatingAdmissionPolicy" }}
-{{- end }}
 {{- include "quorate.admissionPolicy" (dict "root" $ "name" "policies" "operations" (list "CREATE" "UPDATE") "namespaceSelector" $policies.namespaceSelector) }}
   matchConditions:
     # A cluster does not start until Quorate has filled in its Preset. That write is validated.

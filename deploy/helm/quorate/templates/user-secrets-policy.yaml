@@ -1,8 +1,5 @@
 {{- $policies := .Values.policies | default dict }}
 {{- if $policies.forbidBorrowedSecrets }}
-{{- if not (include "quorate.hasAdmissionPolicies" .) }}
-{{- fail "policies: they need Kubernetes 1.30 or later. With helm template, add --api-versions admissionregistration.k8s.io/v1/ValidatingAdmissionPolicy" }}
-{{- end }}
 {{- $rules := list (dict "apiGroups" (list "quorate.io") "resources" (list "users") "operations" (list "CREATE" "UPDATE")) }}
 {{- include "quorate.admissionPolicy" (dict "root" $ "name" "user-secrets" "rules" $rules "namespaceSelector" $policies.namespaceSelector) }}
   validations:

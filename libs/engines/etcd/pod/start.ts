@@ -146,8 +146,7 @@ function probes(isTls: boolean, version: string): Partial<MemberProcess> {
       periodSeconds: 5,
       timeoutSeconds: 5,
       failureThreshold: 3,
-      // A process that has hung this long ignores SIGTERM too. Kubernetes before 1.25 may ignore this field and use the
-      // pod's grace period.
+      // A process that has hung this long ignores SIGTERM too.
       terminationGracePeriodSeconds: 5,
     },
   };
