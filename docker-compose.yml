@@ -26,6 +26,7 @@ x-service: &service
     redis: { condition: service_healthy }
   volumes:
     - kubeconfig:/kubeconfig:ro
+    - logins:/logins:ro
   read_only: true
   tmpfs: ["/run/quorate:mode=1777"]
   cap_drop: [ALL]
@@ -48,6 +49,8 @@ x-service: &service
 x-environment: &environment
   KUBECONFIG: /kubeconfig/kubeconfig.yaml
   NATS_URL: nats://nats:4222
+  NATS_USER: quorate
+  NATS_PASSWORD_FILE: /logins/nats
   QUORATE_HTTP_SOCKET: /run/quorate/http.sock
 
 services:
@@ -80,9 +83,19 @@ services:
 
   nats:
     image: docker.io/library/nats:2.14.10-alpine
-    command: [nats-server, --jetstream, --store_dir=/data, --port=4222, --http_port=8222]
+    # The pods of k3s reach both servers, so each generates a password at its first start. It is on no command line, which
+    # every user of the machine could read.
+    command:
+      - sh
+      - -ec
+      - |
+        [ -s /logins/nats ] || od -An -N32 -tx1 /dev/urandom | tr -d ' \n' >/logins/nats
+        echo "authorization { user: quorate, password: '$$(cat /logins/nats)' }" >/logins/nats.conf
+        echo 'http: "127.0.0.1:8222"' >>/logins/nats.conf
+        exec nats-server --config /logins/nats.conf --jetstream --store_dir=/data --port=4222
     volumes:
       - nats:/data
+      - logins:/logins
     healthcheck:
       test: wget -q --spider http://127.0.0.1:8222/healthz?js-enabled-only=true
       interval: 5s
@@ -92,11 +105,19 @@ services:
 
   redis:
     image: docker.io/library/redis:7.2.17-alpine
-    command: [redis-server, --appendonly, "yes", --save, "", --maxmemory-policy, noeviction, --hz, "1"]
+    # The image's entrypoint changes to the user "redis".
+    command:
+      - sh
+      - -ec
+      - |
+        [ -s /logins/redis ] || od -An -N32 -tx1 /dev/urandom | tr -d ' \n' >/logins/redis
+        echo "requirepass $$(cat /logins/redis)" >/logins/redis.conf
+        exec docker-entrypoint.sh redis-server /logins/redis.conf --dir /data --port 6379 --appendonly yes --save "" --maxmemory-policy noeviction --hz 1
     volumes:
       - redis:/data
+      - logins:/logins
     healthcheck:
-      test: redis-cli ping | grep PONG
+      test: REDISCLI_AUTH=$$(cat /logins/redis) redis-cli -p 6379 ping | grep PONG
       interval: 5s
       timeout: 5s
       retries: 6
@@ -114,7 +135,12 @@ services:
     <<: *service
     command: [/app/services/worker/main.ts]
     # All replicas have the ports and the host name of k3s. So each picks a free port, and a name of its own.
-    environment: { <<: *environment, QUORATE_HTTP_PORT: 0, QUORATE_INSTANCE: worker-, REDIS_URL: "redis://redis:6379" }
+    environment:
+      <<: *environment
+      QUORATE_HTTP_PORT: 0
+      QUORATE_INSTANCE: worker-
+      REDIS_URL: redis://redis:6379
+      REDIS_PASSWORD_FILE: /logins/redis
 
   observer:
     <<: *service
@@ -124,5 +150,6 @@ services:
 volumes:
   k3s:
   kubeconfig:
+  logins:
   nats:
   redis:

@@ -108,10 +108,7 @@ generate('docs/reference/settings.md', settingsMarkdown());
 generate('docs/reference/crds.md', crdsMarkdown(definitions));
 generate('docs/reference/cli.md', cliMarkdown());
 generate('docs/reference/metrics.md', metricsMarkdown());
-if (!process.argv.includes('--without-helm')) {
-  generate('deploy/manifests/quorate.yaml', await manifests());
-  generate('deploy/manifests/optional/quorate-with-logins.yaml', await manifestsWithLogins());
-}
+if (!process.argv.includes('--without-helm')) generate('deploy/manifests/quorate.yaml', await manifests());
 generate('deploy/manifests/optional/argocd-cm.yaml', argoHealthChecks());
 
 generate('docs/reference/operations.md', operationsMarkdown());
@@ -126,10 +123,10 @@ const references = {
 for (const [name, { text }] of Object.entries(references)) generate(`docs/reference/${name}.md`, text);
 
 /** The chart with its defaults, for `kubectl apply`. */
-async function render(...flags: string[]): Promise<string> {
+async function render(): Promise<string> {
   const { helm = '' } = await ensurePrograms(['helm'], console.error);
   const release = ['quorate', join(repository, chart), '--namespace', 'quorate'];
-  const rendered = execFileSync(helm, ['template', ...release, ...flags], {
+  const rendered = execFileSync(helm, ['template', ...release], {
     encoding: 'utf8',
     maxBuffer: 2 ** 26,
   });
@@ -146,20 +143,7 @@ function argoHealthChecks(): string {
   return `# A patch for the ConfigMap argocd-cm. Generated from health.lua by "npm run generate".\n${stringify({ data: Object.fromEntries(checks) }, { lineWidth: 0 })}`;
 }
 
-function manifests(): Promise<string> {
-  return manifestsOf(
-    'Quorate with NATS and Redis of its own, for a first try: kubectl apply -f quorate.yaml',
-  );
-}
-
-/** A file of its own, because applying quorate.yaml also upgrades installations whose clients have no login. */
-function manifestsWithLogins(): Promise<string> {
-  const title =
-    'In place of quorate.yaml: its NATS and Redis require generated logins. Apply deploy/crds first.';
-  return manifestsOf(title, '--set', 'serverLogins=generated,crds.install=false');
-}
-
-async function manifestsOf(title: string, ...flags: string[]): Promise<string> {
+async function manifests(): Promise<string> {
   const name = 'quorate';
   const namespace = {
     apiVersion: 'v1',
@@ -167,9 +151,9 @@ async function manifestsOf(title: string, ...flags: string[]): Promise<string> {
     // Only the container that chowns the NATS volume is not `restricted`.
     metadata: { name, labels: { 'pod-security.kubernetes.io/enforce': 'baseline' } },
   };
-  const rendered = await render(...flags);
+  const rendered = await render();
   return [
-    `# ${title}`,
+    '# Quorate with its CRDs, and NATS and Redis of its own: kubectl apply -f quorate.yaml',
     `# Rendered from ${relative(join(repository, 'deploy'), join(repository, chart))} by "npm run generate".`,
     '---',
     `${yamlOf(namespace)}${rendered}`,

@@ -42,12 +42,11 @@ const tls = (server: string) =>
   });
 
 export const serverLogins = z
-  .enum(['auto', 'generated', 'none'])
-  .default('auto')
+  .enum(['generated', 'none'])
+  .default('generated')
   .describe(
     'Whether the bundled NATS and Redis require passwords, which Quorate generates (docs/operations/server-logins.md). ' +
-      '`auto`: `generated` at `helm install`, unchanged at `helm upgrade`, and `none` for `helm template` and Argo CD. ' +
-      'A change restarts no member.',
+      'With `none`, only NetworkPolicies protect them. A change restarts no member.',
   );
 
 export const nats = group('NATS with JetStream: the message bus.', {

@@ -1,4 +1,4 @@
-# Quorate with NATS and Redis of its own, for a first try: kubectl apply -f quorate.yaml
+# Quorate with its CRDs, and NATS and Redis of its own: kubectl apply -f quorate.yaml
 # Rendered from helm/quorate by "npm run generate".
 ---
 apiVersion: v1
@@ -70,7 +70,7 @@ spec:
               app.kubernetes.io/instance: quorate
               app.kubernetes.io/name: quorate
       ports:
-        - port: 4222
+        - port: 4223
 ---
 # Source: quorate/templates/network-policies.yaml
 apiVersion: networking.k8s.io/v1
@@ -159,7 +159,7 @@ spec:
               app.kubernetes.io/name: quorate
               app.kubernetes.io/part-of: quorate-services
       ports:
-        - port: 4222
+        - port: 4223
 ---
 # Source: quorate/templates/standby.yaml
 apiVersion: v1
@@ -187,6 +187,30 @@ metadata:
     app.kubernetes.io/version: "0.6.0"
 automountServiceAccountToken: false
 ---
+# Source: quorate/templates/logins.yaml
+apiVersion: v1
+kind: Secret
+metadata:
+  name: quorate-nats-login
+  namespace: quorate
+  labels:
+    app.kubernetes.io/name: quorate
+    app.kubernetes.io/instance: quorate
+    app.kubernetes.io/component: nats
+type: Opaque
+---
+# Source: quorate/templates/logins.yaml
+apiVersion: v1
+kind: Secret
+metadata:
+  name: quorate-redis-login
+  namespace: quorate
+  labels:
+    app.kubernetes.io/name: quorate
+    app.kubernetes.io/instance: quorate
+    app.kubernetes.io/component: redis
+type: Opaque
+---
 # Source: quorate/templates/nats.yaml
 apiVersion: v1
 kind: ConfigMap
@@ -200,8 +224,12 @@ metadata:
     app.kubernetes.io/version: "0.6.0"
 data:
   nats.conf: |
-    port: 4222
+    port: 4223
     http_port: 8222
+    authorization {
+      user: quorate
+      password: $QUOTED_PASSWORD
+    }
     jetstream {
       store_dir: /data
       # The streams reserve 2112 MB. Left to itself, NATS takes a share of the disk that is free when it starts, which is
@@ -19193,6 +19221,29 @@ subjects:
     name: quorate-standby
     namespace: quorate
 ---
+# Source: quorate/templates/logins.yaml
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: quorate-quorate-logins
+  namespace: quorate
+  labels:
+    app.kubernetes.io/name: quorate
+    app.kubernetes.io/instance: quorate
+    app.kubernetes.io/component: logins
+    app.kubernetes.io/version: "0.6.0"
+rules:
+  - apiGroups:
+    - ""
+    resourceNames:
+    - quorate-nats-login
+    - quorate-redis-login
+    resources:
+    - secrets
+    verbs:
+    - get
+    - patch
+---
 # Source: quorate/templates/standby.yaml
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
@@ -19213,6 +19264,29 @@ rules:
   - apiGroups: [coordination.k8s.io]
     resources: [leases]
     verbs: [create]
+---
+# Source: quorate/templates/logins.yaml
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: quorate-quorate-logins
+  namespace: quorate
+  labels:
+    app.kubernetes.io/name: quorate
+    app.kubernetes.io/instance: quorate
+    app.kubernetes.io/component: logins
+    app.kubernetes.io/version: "0.6.0"
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: quorate-quorate-logins
+subjects:
+  - kind: ServiceAccount
+    name: quorate-worker
+    namespace: quorate
+  - kind: ServiceAccount
+    name: quorate-standby
+    namespace: quorate
 ---
 # Source: quorate/templates/standby.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -19293,7 +19367,7 @@ spec:
       annotations:
         kubectl.kubernetes.io/default-container: operator
         cluster-autoscaler.kubernetes.io/safe-to-evict: "true"
-        checksum/config: 0ca614ba0efa308302b14f85b8082fe846b494ae3ad4df5ccb5b78272688b070
+        checksum/config: 9612eb0e7ef4b63373808bb4ed80b69e75b3f15afe4d9099c33f4e717781db40
     spec:
       securityContext:
         runAsNonRoot: true
@@ -19351,7 +19425,15 @@ spec:
             - name: QUORATE_HTTP_PORT
               value: "8080"
             - name: NATS_URL
-              value: "nats://127.0.0.1:4222"
+              value: "nats://127.0.0.1:4223"
+            - name: NATS_USER
+              value: quorate
+            - name: QUORATE_NATS_LOGIN
+              value: quorate/quorate-nats-login
+            - name: QUORATE_NATS_RELAY_PORT
+              value: "4222"
+            - name: QUORATE_REDIS_LOGIN
+              value: quorate/quorate-redis-login
             - name: REDIS_URL
               value: "redis://127.0.0.1:6379"
             - name: QUORATE_LEASE
@@ -19359,7 +19441,7 @@ spec:
             - name: QUORATE_LEASE_ROLE
               value: standby
             - name: QUORATE_LEASE_NEEDS
-              value: "127.0.0.1:4222,127.0.0.1:6379"
+              value: "127.0.0.1:4223,127.0.0.1:6379"
             - name: QUORATE_MAIN_NATS_URL
               value: nats://quorate-nats:4222
             - name: QUORATE_CONCURRENCY
@@ -19377,6 +19459,10 @@ spec:
           ports:
             - name: http
               containerPort: 8080
+              protocol: TCP
+            # It listens only on 127.0.0.1. The CLI looks for a pod that declares this port.
+            - name: nats-relay
+              containerPort: 4222
               protocol: TCP
           # Startup can take a minute on a busy node, and a restart would start it over.
           startupProbe:
@@ -19418,14 +19504,20 @@ spec:
           command:
             - sh
             - -c
-            - GOMEMLIMIT=$((LIMIT_MIB * 4 / 5))MiB exec nats-server --config /etc/nats/nats.conf
+            - QUOTED_PASSWORD="'$PASSWORD'" GOMEMLIMIT=$((LIMIT_MIB * 4 / 5))MiB exec nats-server
+              --config /etc/nats/nats.conf
           env:
             - name: LIMIT_MIB
               valueFrom:
                 resourceFieldRef: { resource: limits.memory, divisor: 1Mi }
+            - name: PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  name: quorate-nats-login
+                  key: password
           ports:
             - name: nats
-              containerPort: 4222
+              containerPort: 4223
               protocol: TCP
             - name: health
               containerPort: 8222
@@ -19483,7 +19575,13 @@ spec:
           image: "docker.io/library/redis:7.2.17-alpine"
           imagePullPolicy: IfNotPresent
           command:
-            - redis-server
+            - sh
+            - -c
+            - |-
+              exec redis-server - "$@" <<END
+              requirepass '$PASSWORD'
+              END
+            - sh
             - --dir
             - /data
             - --appendonly
@@ -19496,6 +19594,12 @@ spec:
             - "1"
             - --protected-mode
             - "yes"
+          env:
+            - name: PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  name: quorate-redis-login
+                  key: password
           ports:
             - name: redis
               containerPort: 6379
@@ -19589,7 +19693,7 @@ spec:
       annotations:
         kubectl.kubernetes.io/default-container: operator
         # Restarts the pod when the config changes.
-        checksum/config: 0ca614ba0efa308302b14f85b8082fe846b494ae3ad4df5ccb5b78272688b070
+        checksum/config: 9612eb0e7ef4b63373808bb4ed80b69e75b3f15afe4d9099c33f4e717781db40
     spec:
       securityContext:
         runAsNonRoot: true
@@ -19663,7 +19767,15 @@ spec:
             - name: QUORATE_HTTP_PORT
               value: "8080"
             - name: NATS_URL
-              value: "nats://127.0.0.1:4222"
+              value: "nats://127.0.0.1:4223"
+            - name: NATS_USER
+              value: quorate
+            - name: QUORATE_NATS_LOGIN
+              value: quorate/quorate-nats-login
+            - name: QUORATE_NATS_RELAY_PORT
+              value: "4222"
+            - name: QUORATE_REDIS_LOGIN
+              value: quorate/quorate-redis-login
             - name: REDIS_URL
               value: "redis://127.0.0.1:6379"
             - name: QUORATE_LEASE
@@ -19675,7 +19787,7 @@ spec:
                 fieldRef:
                   fieldPath: status.podIP
             - name: QUORATE_LEASE_NEEDS
-              value: "127.0.0.1:4222,127.0.0.1:6379"
+              value: "127.0.0.1:4223,127.0.0.1:6379"
             - name: QUORATE_CONCURRENCY
               value: "20"
             - name: QUORATE_USAGE_MS
@@ -19691,6 +19803,10 @@ spec:
           ports:
             - name: http
               containerPort: 8080
+              protocol: TCP
+            # It listens only on 127.0.0.1. The CLI looks for a pod that declares this port.
+            - name: nats-relay
+              containerPort: 4222
               protocol: TCP
           # Startup can take a minute on a busy node, and a restart would start it over.
           startupProbe:
@@ -19732,14 +19848,20 @@ spec:
           command:
             - sh
             - -c
-            - GOMEMLIMIT=$((LIMIT_MIB * 4 / 5))MiB exec nats-server --config /etc/nats/nats.conf
+            - QUOTED_PASSWORD="'$PASSWORD'" GOMEMLIMIT=$((LIMIT_MIB * 4 / 5))MiB exec nats-server
+              --config /etc/nats/nats.conf
           env:
             - name: LIMIT_MIB
               valueFrom:
                 resourceFieldRef: { resource: limits.memory, divisor: 1Mi }
+            - name: PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  name: quorate-nats-login
+                  key: password
           ports:
             - name: nats
-              containerPort: 4222
+              containerPort: 4223
               protocol: TCP
             - name: health
               containerPort: 8222
@@ -19797,7 +19919,13 @@ spec:
           image: "docker.io/library/redis:7.2.17-alpine"
           imagePullPolicy: IfNotPresent
           command:
-            - redis-server
+            - sh
+            - -c
+            - |-
+              exec redis-server - "$@" <<END
+              requirepass '$PASSWORD'
+              END
+            - sh
             - --dir
             - /data
             - --appendonly
@@ -19810,6 +19938,12 @@ spec:
             - "1"
             - --protected-mode
             - "yes"
+          env:
+            - name: PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  name: quorate-redis-login
+                  key: password
           ports:
             - name: redis
               containerPort: 6379

@@ -19,6 +19,7 @@ const installable = [
   'CustomResourceDefinition',
   'ClusterRole',
   'ConfigMap',
+  'Secret',
   'Service',
   'NetworkPolicy',
   'PodDisruptionBudget',

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import type { z } from 'zod';
 import type { natsSettings, redisSettings } from './config.ts';
 
@@ -17,11 +18,14 @@ export interface ServerAccess {
   keyPath?: string | undefined;
 }
 
+const passwordIn = (path: string | undefined): string | undefined =>
+  path && readFileSync(path, 'utf8').trimEnd();
+
 export function natsAccess(config: z.infer<typeof natsSettings>): ServerAccess {
   return {
     url: config.NATS_URL,
     user: config.NATS_USER,
-    password: config.NATS_PASSWORD,
+    password: config.NATS_PASSWORD ?? passwordIn(config.NATS_PASSWORD_FILE),
     token: config.NATS_TOKEN,
     credentialsPath: config.NATS_CREDS,
     authorityPath: config.NATS_CA,
@@ -34,7 +38,7 @@ export function redisAccess(config: z.infer<typeof redisSettings>): ServerAccess
   return {
     url: config.REDIS_URL,
     user: config.REDIS_USERNAME,
-    password: config.REDIS_PASSWORD,
+    password: config.REDIS_PASSWORD ?? passwordIn(config.REDIS_PASSWORD_FILE),
     authorityPath: config.REDIS_CA,
     certificatePath: config.REDIS_CERT,
     keyPath: config.REDIS_KEY,

@@ -42,6 +42,7 @@ export const natsSettings = z.object({
     ),
   NATS_USER: z.string().optional().describe('User name.'),
   NATS_PASSWORD: z.string().optional().describe('Password of the user. Secret.'),
+  NATS_PASSWORD_FILE: file('Path of a file with the password, in place of `NATS_PASSWORD`.'),
   NATS_TOKEN: z.string().optional().describe('Token, instead of user and password. Secret.'),
   NATS_CREDS: file('Path of a credentials file (JWT and seed) from `nsc generate creds`.'),
   NATS_CA: file(
@@ -58,6 +59,7 @@ export const redisSettings = z.object({
     .describe('URL of the Redis server. `rediss://` enables TLS.'),
   REDIS_USERNAME: z.string().optional().describe('User name. Not needed for password-only authentication.'),
   REDIS_PASSWORD: z.string().optional().describe('Password. Secret.'),
+  REDIS_PASSWORD_FILE: file('Path of a file with the password, in place of `REDIS_PASSWORD`.'),
   REDIS_CA: file(
     'Path of the CA bundle (PEM) that verifies the server. Defaults to the CAs that Node.js trusts.',
   ),

@@ -7,6 +7,8 @@ import { QuorateError } from '../../libs/errors/catalogue.ts';
 export interface RunFolder {
   dir: string;
   logs: string;
+  /** The servers' configs, which hold their passwords. Only the user may read them. */
+  logins: string;
   nats: string;
   redis: string;
   sandbox: string;
@@ -17,6 +19,7 @@ export function runFolder(dir: string): RunFolder {
   return {
     dir,
     logs: join(dir, 'logs'),
+    logins: join(dir, 'logins'),
     nats: join(dir, 'nats'),
     redis: join(dir, 'redis'),
     sandbox: join(dir, 'sandbox'),
@@ -30,6 +33,7 @@ export interface RunRecord {
   /** The process's start time, which guards against PID reuse. */
   startTime: string;
   kubeconfigPath?: string;
+  /** With the password. */
   natsUrl?: string;
 }
 
@@ -37,8 +41,9 @@ const recordPath = (dir: string) => join(dir, 'up.json');
 
 const markPath = (dir: string): string => join(dir, '.quorate-run');
 
-const partsOf = ({ logs, nats, redis, sandbox, kubectlCache }: RunFolder): string[] => [
+const partsOf = ({ logs, logins, nats, redis, sandbox, kubectlCache }: RunFolder): string[] => [
   logs,
+  logins,
   nats,
   redis,
   sandbox,
@@ -85,6 +90,7 @@ export async function takeFolder(folder: RunFolder): Promise<() => Promise<void>
     await rm(part, { recursive: true, force: true });
   }
   await mkdir(folder.logs, { recursive: true });
+  await mkdir(folder.logins, { mode: 0o700 });
   await mkdir(folder.redis, { recursive: true });
   return () => rm(path, { force: true });
 }
@@ -95,7 +101,9 @@ export async function describeRun(
   reach: Pick<RunRecord, 'kubeconfigPath' | 'natsUrl'>,
 ): Promise<void> {
   const whole = `${recordPath(dir)}.${process.pid}`;
-  await writeFile(whole, record({ pid: process.pid, startTime: startTimeOf(process.pid) ?? '', ...reach }));
+  await writeFile(whole, record({ pid: process.pid, startTime: startTimeOf(process.pid) ?? '', ...reach }), {
+    mode: 0o600,
+  });
   await rename(whole, recordPath(dir));
 }
 

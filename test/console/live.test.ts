@@ -7,6 +7,7 @@ import { after, type TestContext, test } from 'node:test';
 import { isDeepStrictEqual } from 'node:util';
 import { Redis } from 'ioredis';
 import type { Page } from 'playwright-core';
+import { openRelay } from '../../libs/bus/relay.ts';
 import { servers as etcd } from '../../libs/engines/etcd/local-programs.ts';
 import { servers as redis } from '../../libs/engines/redis/local-programs.ts';
 import type { EditForecast } from '../../libs/inspect/forecast/forecast.ts';
@@ -315,12 +316,14 @@ test('Now: backups, and the last successful drill', async (t) => {
 
 test('an installed Quorate is reached with only a kubeconfig, read-only without permission to apply', async (t) => {
   // The sandbox has no port forwarding and no worker pod, so a fake kubectl provides both locally.
+  const { username: user, password } = new URL(stack.natsUrl);
+  const relayPort = await openRelay({ port: 0, url: stack.natsUrl, user, password, signal: t.signal });
   const [standIn, calls] = [join(folder, 'kubectl'), join(folder, 'calls')];
   const script = `#!${process.execPath}
     const net = require('node:net'), args = process.argv.slice(2);
     if (!args.includes('quorate-operator-0')) process.exit(1);
     if (args[0] === 'exec') require('node:child_process').spawn(process.execPath, [${JSON.stringify(join(import.meta.dirname, '../../services/cli/main.ts'))}, ...args.slice(args.indexOf('--') + 2)], { stdio: 'inherit' }).on('exit', () => require('node:fs').writeFileSync(${JSON.stringify(calls)}, args.join(' ')));
-    else net.createServer((near) => near.on('error', () => {}).pipe(net.connect(${new URL(stack.natsUrl).port})).pipe(near)).listen(parseInt(args.at(-1)), '127.0.0.1', () => console.log('Forwarding'));`;
+    else net.createServer((near) => near.on('error', () => {}).pipe(net.connect(${relayPort})).pipe(near)).listen(parseInt(args.at(-1)), '127.0.0.1', () => console.log('Forwarding'));`;
   await writeFile(standIn, script);
   await chmod(standIn, 0o755);
   const container = {

@@ -253,7 +253,7 @@ test("in the default size it is configured and allowed to reach NATS in the oper
     'nats://quorate-nats:4222',
   );
   assert.partialDeepStrictEqual(operator.spec.containers, [
-    { ports: [{ name: 'nats', containerPort: 4222 }] },
+    { ports: [{ name: 'nats', containerPort: 4223 }] },
   ]);
 
   type Pods = { podSelector: { matchLabels: object } };
@@ -261,7 +261,7 @@ test("in the default size it is configured and allowed to reach NATS in the oper
     Record<'ingress' | 'egress', { from?: Pods[]; to?: Pods[]; ports: { port: number }[] }[]>;
   const { selector } = specOf('Service', 'nats') as { selector: object };
   const [out, into] = ['services', 'nats'].map((name) => specOf('NetworkPolicy', name)) as [Policy, Policy];
-  const ofNats = (rules: Policy['egress']) => rules.find(({ ports }) => ports[0]?.port === 4222);
+  const ofNats = (rules: Policy['egress']) => rules.find(({ ports }) => ports[0]?.port === 4223);
   assert.partialDeepStrictEqual(operator.metadata.labels, selector);
   for (const [pod, pods] of [
     [own, out],

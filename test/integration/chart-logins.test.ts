@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import type { KubeObject } from '../../libs/kube/object.ts';
 import {
@@ -7,13 +8,14 @@ import {
   existingServers,
   helm,
   keda,
+  objectsIn,
   render,
   replicated,
-  withLogins,
+  withoutLogins,
   workloadsOf,
 } from '../support/chart.ts';
 
-/** What `auto` does on a cluster is shown by test/kubernetes/logins.test.ts. */
+/** test/kubernetes/logins.test.ts shows the logins on a cluster. */
 
 const ofKind = (objects: KubeObject[], wanted: string): KubeObject[] =>
   objects.filter(({ kind }) => kind === wanted);
@@ -21,25 +23,26 @@ const ofKind = (objects: KubeObject[], wanted: string): KubeObject[] =>
 const secretsOf = (objects: KubeObject[]): string[] =>
   ofKind(objects, 'Secret').map(({ metadata }) => metadata.name);
 
-test('a rendering without a cluster has no logins unless it asks, since it may be an upgrade', async () => {
-  const without = await render({ serverLogins: 'none' });
-  assert.deepEqual(secretsOf(without), []);
-  assert.deepEqual(await render({}), without);
-  // As with the reused values of an earlier release.
-  assert.deepEqual(await render({ serverLogins: null }), without);
+test('a rendering without a cluster and the plain manifest have logins, unless they are turned off', async () => {
+  const both = ['quorate-nats-login', 'quorate-redis-login'];
+  assert.deepEqual(secretsOf(await render({})), both);
+  assert.deepEqual(secretsOf(objectsIn(readFileSync('deploy/manifests/quorate.yaml', 'utf8'))), both);
+  // As with the reused values of a release before 0.5.0.
+  assert.deepEqual(secretsOf(await render({ serverLogins: null })), both);
+  assert.deepEqual(secretsOf(await render(withoutLogins)), []);
 });
 
 test('two renderings are identical, and their Secrets are empty', async () => {
-  const template = ['template', 'quorate', chart, '--set', 'serverLogins=generated'];
+  const template = ['template', 'quorate', chart];
   assert.equal(await helm(template), await helm(template));
-  const secrets = ofKind(await render(withLogins), 'Secret');
+  const secrets = ofKind(await render({}), 'Secret');
   assert.deepEqual(secretsOf(secrets), ['quorate-nats-login', 'quorate-redis-login']);
   for (const secret of secrets)
     assert.deepEqual(Object.keys(secret), ['apiVersion', 'kind', 'metadata', 'type']);
 });
 
 test('only the worker and the spare may fill the Secrets, and no other Secret of that namespace', async () => {
-  const objects = await render({ ...withLogins, ...replicated, namespaces: ['databases'] });
+  const objects = await render({ ...replicated, namespaces: ['databases'] });
   const [role, binding] = objects.filter(({ metadata }) => metadata.name === 'quorate-quorate-logins');
   assert.deepEqual(role?.['rules'], [
     { apiGroups: [''], resources: ['secrets'], resourceNames: secretsOf(objects), verbs: ['get', 'patch'] },
@@ -51,7 +54,7 @@ test('only the worker and the spare may fill the Secrets, and no other Secret of
 });
 
 test('each container gets only the passwords that it needs, and workers start without them', async () => {
-  const objects = await render({ ...withLogins, ...replicated, console: { enabled: true } });
+  const objects = await render({ ...replicated, console: { enabled: true } });
   const uses = workloadsOf(objects).flatMap(({ metadata, spec }) =>
     spec.template.spec.containers.flatMap(({ name, env = [] }) =>
       env.flatMap(({ valueFrom }) => {
@@ -73,13 +76,13 @@ test('each container gets only the passwords that it needs, and workers start wi
 
 test('an external server gets no generated login', async () => {
   const { nats, redis } = existingServers;
-  assert.deepEqual(secretsOf(await render({ ...withLogins, nats })), ['quorate-redis-login']);
-  assert.deepEqual(secretsOf(await render({ ...withLogins, redis })), ['quorate-nats-login']);
-  assert.deepEqual(await render({ ...withLogins, ...existingServers }), await render(existingServers));
+  assert.deepEqual(secretsOf(await render({ nats })), ['quorate-redis-login']);
+  assert.deepEqual(secretsOf(await render({ redis })), ['quorate-nats-login']);
+  assert.deepEqual(await render({ ...withoutLogins, ...existingServers }), await render(existingServers));
 });
 
 test('KEDA logs in to the bundled Redis', async () => {
-  const objects = await render({ ...withLogins, ...autoscaled }, '1.35.0', keda);
+  const objects = await render(autoscaled, '1.35.0', keda);
   const [authentication] = ofKind(objects, 'TriggerAuthentication');
   assert.deepEqual(authentication?.['spec'], {
     secretTargetRef: [{ parameter: 'password', name: 'quorate-redis-login', key: 'password' }],

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { KubeObject } from '../../libs/kube/object.ts';
-import { existingServers, render, replicated, withLogins, workloadsOf } from '../support/chart.ts';
+import { existingServers, render, replicated, withoutLogins, workloadsOf } from '../support/chart.ts';
 
 /** A pseudo port: any port, but only of database members. */
 const anyOfMembers = 0;
@@ -9,12 +9,12 @@ const anyOfMembers = 0;
 test('the chart lets through what the services need, and nothing else', async () => {
   const shared = [53, 5353, 443, 6443];
   const bundled = {
-    watcher: { in: [8080], out: [...shared, 4222] },
-    worker: { in: [8080], out: [...shared, 4222, anyOfMembers, 6379] },
-    observer: { in: [8080], out: [...shared, 4222] },
-    nats: { in: [4222], out: [] },
+    watcher: { in: [8080], out: [...shared, 4223] },
+    worker: { in: [8080], out: [...shared, 4223, anyOfMembers, 6379] },
+    observer: { in: [8080], out: [...shared, 4223] },
+    nats: { in: [4223], out: [] },
     redis: { in: [6379], out: [] },
-    standby: { in: [8080], out: [...shared, 4222, anyOfMembers, 6379, 8080] },
+    standby: { in: [8080], out: [...shared, 4223, anyOfMembers, 6379, 8080] },
   };
   assert.deepEqual(openPorts(await render(replicated)), sorted(bundled));
   const elsewhere = {
@@ -34,23 +34,23 @@ test('the chart lets through what the services need, and nothing else', async ()
 });
 
 test('the small pod exposes only what its services need, and never its Redis', async () => {
-  const out = [53, 5353, 443, 6443, 4222, anyOfMembers];
+  const out = [53, 5353, 443, 6443, 4223, anyOfMembers];
   assert.deepEqual(
     openPorts(await render({})),
-    sorted({ operator: { in: [8080, 4222], out }, standby: { in: [8080], out: [...out, 8080] } }),
+    sorted({ operator: { in: [8080, 4223], out }, standby: { in: [8080], out: [...out, 8080] } }),
   );
-  const operator = { in: [8080], out: [...out, 4223, 6380] };
+  const operator = { in: [8080], out: [...out, 4222, 6380] };
   assert.deepEqual(
     openPorts(await render(existingServers)),
     sorted({ operator, standby: { ...operator, out: [...operator.out, 8080] } }),
   );
 });
 
-test('with logins, the policies follow NATS to its port, and open none for the relay', async () => {
-  const out = [53, 5353, 443, 6443, 4223, anyOfMembers];
+test('without logins, the policies follow NATS to its port', async () => {
+  const out = [53, 5353, 443, 6443, 4222, anyOfMembers];
   assert.deepEqual(
-    openPorts(await render(withLogins)),
-    sorted({ operator: { in: [8080, 4223], out }, standby: { in: [8080], out: [...out, 8080] } }),
+    openPorts(await render(withoutLogins)),
+    sorted({ operator: { in: [8080, 4222], out }, standby: { in: [8080], out: [...out, 8080] } }),
   );
 });
 

@@ -31,7 +31,7 @@ describe('the values of the chart', () => {
       ['operator', 'nats', 'redis'],
     );
     const urls = containers[0]?.env?.filter(({ name }) => name.endsWith('_URL')).map(({ value }) => value);
-    assert.deepEqual(urls, ['nats://127.0.0.1:4222', 'redis://127.0.0.1:6379']);
+    assert.deepEqual(urls, ['nats://127.0.0.1:4223', 'redis://127.0.0.1:6379']);
   });
 
   test('requires no anti-affinity for GKE Autopilot, and opens the ambient tunnel only on request', async () => {
@@ -80,14 +80,14 @@ describe('the values of the chart', () => {
           spec.template.spec.containers[0]?.env?.filter(({ name }) => /_LEASE_/.test(name)) ?? [];
         return settings.length > 0 ? [metadata.name, ...settings.map(({ value }) => value)].join(' ') : [];
       });
-    const beside = '127.0.0.1:4222,127.0.0.1:6379';
+    const beside = '127.0.0.1:4223,127.0.0.1:6379';
     assert.deepEqual(await leaseOf({}), [
       `quorate-operator main ${beside}`,
       `quorate-standby standby ${beside}`,
     ]);
     assert.deepEqual(await leaseOf({ ...replicated, redis: existingServers.redis }), [
       'quorate-worker shared quorate-nats:4222',
-      'quorate-standby standby 127.0.0.1:4222',
+      'quorate-standby standby 127.0.0.1:4223',
     ]);
     assert.deepEqual(await leaseOf({ ...replicated, ...existingServers }), []);
     assert.doesNotMatch(JSON.stringify(workloadsOf(await render({})).at(-1)), /persistentVolumeClaim/);
@@ -271,6 +271,7 @@ describe('the values of the chart', () => {
     assert.deepEqual(trigger(bundled), {
       type: 'redis',
       metadata: { ...metadata, address: 'quorate-redis.quorate.svc:6379', enableTLS: 'false' },
+      authenticationRef: { name: 'quorate-redis' },
     });
     assert.deepEqual(trigger(existing), {
       type: 'redis',

@@ -21,7 +21,7 @@ import {
   render,
   replicated,
   type Workload,
-  withLogins,
+  withoutLogins,
   workloadsOf,
 } from '../support/chart.ts';
 
@@ -43,7 +43,7 @@ const cases: [what: string, rendering: Parameters<typeof render>][] = [
   ['several Kubernetes clusters', [{ kubes: { enabled: true }, namespaces: ['databases'] }]],
   ['no usage', [{ usage: { everyMinutes: 0 } }]],
   ['the console', [{ console: { enabled: true, fromNamespaces: ['ingress'] }, kubes: { enabled: true } }]],
-  ['logins', [{ ...withLogins, console: { enabled: true } }]],
+  ['no logins', [{ ...withoutLogins, console: { enabled: true } }]],
   ['OpenShift', [{ runAsUser: null }]],
   ['nothing but the services', [{ ...existingServers, ...noExtras() }]],
 ];
@@ -173,7 +173,7 @@ describe('the chart', () => {
 
   everywhere(
     'grants no wildcards, nothing on roles, and on Secrets only what passwords need',
-    ({ kind, metadata, ...object }) => {
+    ({ kind, metadata, ...object }, among) => {
       if (!/Role$/.test(kind)) return;
       for (const rule of object['rules'] as Record<string, string[]>[]) {
         if (kind === 'Role' && metadata.name.endsWith('-kubes') && rule['resources']?.join() === 'secrets') {
@@ -181,7 +181,9 @@ describe('the chart', () => {
           continue;
         }
         if (kind === 'Role' && metadata.name.endsWith('-logins')) {
-          assert.deepEqual(rule['resourceNames'], ['quorate-nats-login', 'quorate-redis-login']);
+          const own = among.filter((each) => each.kind === 'Secret').map((each) => each.metadata.name);
+          assert.deepEqual(rule['resourceNames'], own);
+          for (const name of own) assert.match(name, /^quorate-(nats|redis)-login$/);
           assert.deepEqual([rule['resources'], rule['verbs']], [['secrets'], ['get', 'patch']]);
           continue;
         }

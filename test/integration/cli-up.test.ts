@@ -1,19 +1,36 @@
 import assert from 'node:assert/strict';
+import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'node:test';
 import { freshFolder, quorate, said } from '../support/command.ts';
+import { replyWithoutLogin } from '../support/logins.ts';
 import { descendantsOf, pidOf, stillRunning } from '../support/processes.ts';
 import { until } from '../support/wait.ts';
 
 test('up brings the example to Available, refuses a second run, scales its workers, restarts dead processes and leaves nothing behind', async (t) => {
   const dir = freshFolder(t);
-  const run = quorate(t, ['up', '--example', '--dir', dir]);
+  const run = quorate(t, ['up', '--example', '--dir', dir], { REDIS_PASSWORD: 'of-a-database' });
   const [, kubeconfig] = await said(run, /^KUBECONFIG=(\/.+)$/m);
   assert.ok(kubeconfig?.startsWith(dir));
   await said(run, /etcd\/default\/example-etcd-cluster: Available, 3 of 3 members ready/);
   await said(run, /Running until Ctrl-C/);
   assert.doesNotMatch(run.output, /The sandbox runs|end of life/);
   assert.ok(run.output.includes(`export KUBECONFIG=${kubeconfig}`));
+
+  const [, natsPort, redisPort] = await said(
+    run,
+    /NATS: nats:\/\/127.0.0.1:(\d+).* Redis: redis:\/\/127.0.0.1:(\d+)/,
+  );
+  assert.match(await replyWithoutLogin('nats', Number(natsPort)), /^-ERR 'Authorization Violation'/);
+  assert.match(await replyWithoutLogin('redis', Number(redisPort)), /^-NOAUTH/);
+  // The passwords are where no other user of the machine can read them.
+  const commandLines = descendantsOf(pidOf(run.child)).map(({ command }) => command);
+  for (const server of ['nats', 'redis']) {
+    const config = readFileSync(join(dir, `logins/${server}.conf`), 'utf8');
+    const password = /[0-9a-f]{64}/.exec(config)?.[0] ?? assert.fail(config);
+    assert.ok(![run.output, ...commandLines].some((text) => text.includes(password)));
+  }
+  for (const name of ['logins', 'up.json']) assert.equal(statSync(join(dir, name)).mode & 0o077, 0, name);
 
   const second = quorate(t, ['up', '--dir', dir]);
   assert.equal(await second.exited, 1);

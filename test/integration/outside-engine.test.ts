@@ -10,7 +10,7 @@ import { startStack } from '../../services/cli/processes/stack.ts';
 import { ensurePrograms } from '../../services/cli/toolchain/ensure.ts';
 import { programsNeeded } from '../../services/cli/toolchain/programs.ts';
 import { createKubectl } from '../e2e/bench/kubectl.ts';
-import { render, replicated, variablesOf, workloadsOf } from '../support/chart.ts';
+import { render, replicated, variablesOf, withoutLogins, workloadsOf } from '../support/chart.ts';
 import { hasExited } from '../support/child.ts';
 import { startService } from '../support/service-process.ts';
 import { until } from '../support/wait.ts';
@@ -104,8 +104,8 @@ test('started as the chart says, it runs clusters that take a preset and are upg
   t.after(() => stack.stop());
   const kubectl = createKubectl(programs.kubectl ?? 'kubectl', stack.kubeconfigPath);
   const apply = (...items: object[]) => kubectl.feed('create', { apiVersion: 'v1', kind: 'List', items });
-  // The sandbox has no Leases.
-  const objects = await render({ ...parse(block('yaml')), standby: { enabled: false } });
+  // The sandbox has no Leases, and the servers' logins are in the URLs below.
+  const objects = await render({ ...parse(block('yaml')), ...withoutLogins, standby: { enabled: false } });
   await apply(
     parse(await quorate(['crd', 'idler'])),
     ...objects.filter(({ kind }) => kind === 'CustomResourceDefinition'),

@@ -164,20 +164,6 @@ describe('a new installation', { concurrency: 1 }, () => {
     await kubectl.run('delete', 'namespace', 'quorate', '--ignore-not-found');
   });
 
-  phase('Helm takes over the objects of the manifest without adding logins', async () => {
-    const dryRun = [
-      'install',
-      'quorate',
-      chart,
-      '--namespace=default',
-      '--take-ownership',
-      '--dry-run=server',
-    ];
-    assert.match(await helm(...dryRun), /quorate-nats-login/);
-    await kubectl.run('create', 'serviceaccount', 'quorate-worker');
-    assert.doesNotMatch(await helm(...dryRun), /quorate-nats-login/);
-  });
-
   phase('its servers refuse a pod without a login', async () => {
     await release('install', chart, '--create-namespace');
     generated = await passwords();
@@ -193,7 +179,7 @@ describe('a new installation', { concurrency: 1 }, () => {
   });
 
   phase('a GitOps tool sees no difference in the Secrets, and a sync keeps the passwords', async () => {
-    const rendered = await helm('template', 'quorate', chart, ...here, '--set', 'serverLogins=generated');
+    const rendered = await helm('template', 'quorate', chart, ...here);
     const secrets = objectsIn(rendered).filter(({ kind }) => kind === 'Secret');
     const list = { apiVersion: 'v1', kind: 'List', items: secrets };
     for (const way of ['--server-side=false', '--server-side=true']) {
@@ -230,7 +216,7 @@ describe('an installation of 0.4.0', { concurrency: 1 }, () => {
     assert.deepEqual(await fingerprintNow(), members);
   }
 
-  phase('an upgrade leaves its servers open', async () => {
+  phase('its servers are open', async () => {
     const released = join(checkoutOf(lastWithoutLogins), chart);
     const values = ['--set', 'size=replicated', '--set-string', `image.tag=${lastWithoutLogins}`];
     await release('install', released, '--create-namespace', ...values);
@@ -238,14 +224,11 @@ describe('an installation of 0.4.0', { concurrency: 1 }, () => {
     await createCluster('kept');
     members = await fingerprintNow();
     assert.ok(members.some((each) => each.startsWith('Pod kept-1')));
-    await set('image.tag=');
     await assertOpen();
-    assert.deepEqual(await passwords(), []);
-    await assertUndisturbed();
   });
 
-  phase('one value turns the logins on: no member restarts, and the CLI reads the history', async () => {
-    await set('serverLogins=generated');
+  phase('an upgrade turns the logins on: no member restarts, and the CLI reads the history', async () => {
+    await release('upgrade', chart, '--reset-then-reuse-values', '--set', 'image.tag=');
     await assertClosed();
     const refusedBefore = await refusals();
     assert.ok(refusedBefore > 0);
@@ -281,7 +264,7 @@ describe('an installation of 0.4.0', { concurrency: 1 }, () => {
     await assertUndisturbed();
   });
 
-  phase('the same value turns them off and on in the size small', async () => {
+  phase('one value turns them off and on in the size small', async () => {
     await set('serverLogins=none');
     assert.match(await natsReply(), /^PONG/);
     await assertUndisturbed();

@@ -85,6 +85,18 @@ test('OLM installs the bundle, and Quorate then backs up and restores a cluster'
     'validatingadmissionpolicy,validatingadmissionpolicybinding',
     'quorate-deletion-protection',
   );
+  const ping = [
+    'exec',
+    '-n',
+    'quorate',
+    'deployment/quorate-operator',
+    '-c',
+    'redis',
+    '--',
+    'redis-cli',
+    'ping',
+  ];
+  assert.match(await kubectl.run(...ping), /NOAUTH/);
   await backsUpAndRestores('olm');
   assert.equal(await phase(), 'Succeeded');
   await kubectl.run('exec', '-n', 'quorate', 'deployment/quorate-operator', '--', 'quorate', 'status');

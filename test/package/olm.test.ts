@@ -39,6 +39,18 @@ test('the bundle owns every CRD, and runs the given image in any namespace', asy
   }
 });
 
+test("the bundle's NATS and Redis get logins, which its operator may fill in", async (t) => {
+  const folder = await bundle(t);
+  const { deployments, permissions } = parse(readFileSync(join(folder, csvFile), 'utf8')).spec.install.spec;
+  const secrets = ['quorate-nats-login', 'quorate-redis-login'];
+  for (const name of secrets) {
+    assert.equal(parse(readFileSync(join(folder, `manifests/${name}.secret.yaml`), 'utf8')).data, undefined);
+    for (const each of deployments) assert.ok(JSON.stringify(each).includes(`"$(POD_NAMESPACE)/${name}"`));
+  }
+  for (const { rules } of permissions)
+    assert.partialDeepStrictEqual(rules, [{ resourceNames: secrets, verbs: ['get', 'patch'] }]);
+});
+
 test("the bundle's operator applies the admission policies before anything else, within its rights", async (t) => {
   const { spec } = parse(readFileSync(join(await bundle(t), csvFile), 'utf8'));
   const { deployments, clusterPermissions } = spec.install.spec;

@@ -10,6 +10,7 @@ import { type Decision, readDecision } from '../../libs/reconciler/decision.ts';
 import { runFolder } from '../../services/cli/run-folder.ts';
 import { type Link, linkTo } from '../faults/run/link.ts';
 import { createTestLog } from '../support/log.ts';
+import { natsOptionsOf, onPort } from '../support/logins.ts';
 import { redisCommand } from '../support/servers.ts';
 import { until } from '../support/wait.ts';
 import { toy, toyType } from './engine/resource.ts';
@@ -27,7 +28,7 @@ const openLink = ({ natsUrl }: Stand, port?: number) => {
 };
 const stand = await openStand(async (started) => {
   link = await openLink(started);
-  return { NATS_URL: `nats://127.0.0.1:${link.port}` };
+  return { NATS_URL: onPort(started.natsUrl, link.port) };
 });
 const storm = await createStorm(stand);
 after(async () => {
@@ -39,7 +40,7 @@ const workers = ['worker-1', 'worker-2'];
 
 test('NATS loses unconsumed events', async () => {
   for (const name of workers) await stand.process(name).stop();
-  const connection = await connect({ servers: stand.natsUrl });
+  const connection = await connect(natsOptionsOf(stand.natsUrl));
   const { streams } = await jetstreamManager(connection);
   const eventCount = async () => (await streams.info('EVENTS')).state.messages;
   const before = await eventCount();
@@ -150,7 +151,7 @@ test('unreadable messages in NATS go to DEAD with the reason, and everything els
   ];
   await storm.around(async () => {
     // Our own bus would refuse most of it.
-    const nats = await connect({ servers: stand.natsUrl });
+    const nats = await connect(natsOptionsOf(stand.natsUrl));
     for (const [subject, payload] of poison) nats.publish(subject, payload);
     await nats.drain();
   });

@@ -6,6 +6,7 @@ import { jetstream, jetstreamManager } from '@nats-io/jetstream';
 import { connect } from '@nats-io/transport-node';
 import { runFolder } from '../../services/cli/run-folder.ts';
 import { parseLog, type ServiceLine } from '../e2e/bench/operator.ts';
+import { natsOptionsOf } from '../support/logins.ts';
 import { startNats } from '../support/servers.ts';
 import { until } from '../support/wait.ts';
 import { configMapType, toy, toyType } from './engine/resource.ts';
@@ -133,7 +134,7 @@ async function withLittleRoom(context: TestContext): Promise<() => Promise<() =>
   for (const name of services)
     await until(`${name} is back`, async () => (await stand.statusAt(name, '/readyz')) === 200);
   return async () => {
-    const connection = await connect({ servers: stand.natsUrl });
+    const connection = await connect(natsOptionsOf(stand.natsUrl));
     const { streams } = await jetstreamManager(connection);
     await streams.add({ name: 'OTHERS', subjects: ['others'] });
     const isTaken = () => jetstream(connection).publish('others', new Uint8Array(1_000_000));

@@ -61,7 +61,7 @@ export const existingServers = {
 };
 /** Pods of their own for each service and server. */
 export const replicated = { size: 'replicated' };
-export const withLogins = { serverLogins: 'generated' };
+export const withoutLogins = { serverLogins: 'none' };
 export const autoscaled = { ...replicated, worker: { autoscaling: { enabled: true } } };
 /** What a Kubernetes with KEDA serves besides its own. */
 export const keda = ['keda.sh/v1alpha1'];

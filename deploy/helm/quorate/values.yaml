@@ -310,9 +310,9 @@ redis:
       memory: 256Mi
 
 # Whether the bundled NATS and Redis require passwords, which Quorate generates
-# (docs/operations/server-logins.md). `auto`: `generated` at `helm install`, unchanged at `helm
-# upgrade`, and `none` for `helm template` and Argo CD. A change restarts no member.
-serverLogins: auto
+# (docs/operations/server-logins.md). With `none`, only NetworkPolicies protect them. A change
+# restarts no member.
+serverLogins: generated
 
 # The CustomResourceDefinitions of the database clusters.
 crds:

@@ -1,5 +1,6 @@
-import { randomInt } from 'node:crypto';
+import { randomBytes, randomInt } from 'node:crypto';
 import { createSocket } from 'node:dgram';
+import { writeFile } from 'node:fs/promises';
 import { connect, createServer } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { machine } from '../toolchain/find.ts';
@@ -11,12 +12,25 @@ export interface ServerPlace {
   port: number;
   /** For its data. */
   dir: string;
+  configPath: string;
   logPath: string;
   environment: Record<string, string | undefined>;
 }
 
+/** Every user and sandbox pod of the machine reaches loopback and reads command lines, so each server gets a password, in a file. */
+export async function writeLogin(server: 'nats' | 'redis', configPath: string): Promise<string> {
+  const password = randomBytes(32).toString('hex');
+  const config =
+    server === 'nats'
+      ? `authorization { user: quorate, password: "${password}" }`
+      : `requirepass ${password}`;
+  await writeFile(configPath, `${config}\n`, { mode: 0o600 });
+  // As a URL has it.
+  return `${server === 'nats' ? 'quorate' : ''}:${password}`;
+}
+
 /** nats-server with JetStream. */
-export function natsServer({ program, port, dir, ...rest }: ServerPlace): ProcessDefinition {
+export function natsServer({ program, port, dir, configPath, ...rest }: ServerPlace): ProcessDefinition {
   return {
     name: 'nats-server',
     command: boundToUs([
@@ -28,6 +42,8 @@ export function natsServer({ program, port, dir, ...rest }: ServerPlace): Proces
       '--jetstream',
       '--store_dir',
       dir,
+      '--config',
+      configPath,
     ]),
     ready: (_child, ended) => untilGreeted(port, '', 'INFO ', ended),
     ...rest,
@@ -35,16 +51,17 @@ export function natsServer({ program, port, dir, ...rest }: ServerPlace): Proces
 }
 
 /** redis-server without persistence: its content can be rebuilt from the Kubernetes API. */
-export function redisServer({ program, port, dir, ...rest }: ServerPlace): ProcessDefinition {
+export function redisServer({ program, port, dir, configPath, ...rest }: ServerPlace): ProcessDefinition {
   const storeNothing = ['--save', '', '--appendonly', 'no'];
   return {
     name: 'redis-server',
     command: boundToUs([
       program,
+      configPath,
       ...['--bind', '127.0.0.1', '--port', String(port), '--dir', dir],
       ...['--protected-mode', 'yes', '--hz', '1', ...storeNothing],
     ]),
-    ready: (_child, ended) => untilGreeted(port, 'PING\r\n', '+PONG', ended),
+    ready: (_child, ended) => untilGreeted(port, 'PING\r\n', '-NOAUTH', ended),
     ...rest,
   };
 }

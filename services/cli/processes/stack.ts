@@ -10,7 +10,7 @@ import { type ProgramPaths, programVariables } from '../toolchain/programs.ts';
 import { type ManagedProcess, manageProcess, type ProcessDefinition, type ProcessReport } from './managed.ts';
 import { assertNatsHasSpace } from './nats-space.ts';
 import { sandbox } from './sandbox.ts';
-import { freePort, natsServer, redisServer } from './servers.ts';
+import { freePort, natsServer, redisServer, writeLogin } from './servers.ts';
 
 export type ServiceName = 'watcher' | 'worker' | 'observer' | 'operator';
 
@@ -39,6 +39,7 @@ export interface StackOptions {
 /** A complete Quorate on this machine. */
 export interface Stack {
   kubeconfigPath: string;
+  /** These two hold the passwords of the servers that were started here. */
   natsUrl: string;
   redisUrl: string;
   dir: string;
@@ -111,10 +112,12 @@ export async function startStack(options: StackOptions): Promise<Stack> {
     const place = {
       program: need(programs, 'natsServer'),
       dir: folder.nats,
+      configPath: join(folder.logins, 'nats.conf'),
       logPath: logPath('nats-server'),
     };
+    const login = await writeLogin('nats', place.configPath);
     const port = await startServer((port) => natsServer({ ...place, port, environment: base }), ports.nats);
-    return `nats://127.0.0.1:${port}`;
+    return `nats://${login}@127.0.0.1:${port}`;
   }
 
   async function startRedis(): Promise<string> {
@@ -122,10 +125,12 @@ export async function startStack(options: StackOptions): Promise<Stack> {
     const place = {
       program: need(programs, 'redisServer'),
       dir: folder.redis,
+      configPath: join(folder.logins, 'redis.conf'),
       logPath: logPath('redis-server'),
     };
+    const login = await writeLogin('redis', place.configPath);
     const port = await startServer((port) => redisServer({ ...place, port, environment: base }), ports.redis);
-    return `redis://127.0.0.1:${port}`;
+    return `redis://${login}@127.0.0.1:${port}`;
   }
 
   async function startKube(): Promise<string> {
@@ -150,7 +155,14 @@ export async function startStack(options: StackOptions): Promise<Stack> {
     if (given.natsUrl === undefined) await assertNatsHasSpace(folder.dir, environment);
     const [natsUrl, redisUrl, kubeconfigPath] = await Promise.all([startNats(), startRedis(), startKube()]);
     signal?.throwIfAborted();
-    const reach = { NATS_URL: natsUrl, REDIS_URL: redisUrl, KUBECONFIG: kubeconfigPath };
+    const reach = {
+      NATS_URL: natsUrl,
+      REDIS_URL: redisUrl,
+      KUBECONFIG: kubeconfigPath,
+      // The user's shell may have these for a database, and they would override the login in the URL.
+      ...(given.natsUrl === undefined && { NATS_USER: undefined, NATS_TOKEN: undefined }),
+      ...(given.redisUrl === undefined && { REDIS_USERNAME: undefined, REDIS_PASSWORD: undefined }),
+    };
     // Shared, so that a secret has the same digest in every record of this run.
     const digestKey = environment['QUORATE_DIGEST_KEY'] || randomBytes(32).toString('hex');
     const manage = ({ name, service }: ServiceInstance): ManagedProcess => {

@@ -50,7 +50,8 @@ const isShortest = process.env['SHORTEST'] === 'yes';
 const long = { timeout: 3_600_000 };
 const hasArchive = ({ engine }: Lifecycle) =>
   !isShortest && ['postgres', 'mysql', ...(isEarly ? [] : ['mongodb'])].includes(engine);
-const isEncrypted = ({ engine }: Lifecycle) => !isEarly && !isShortest && ['etcd', 'mongodb'].includes(engine);
+const isEncrypted = ({ engine }: Lifecycle) =>
+  !isEarly && !isShortest && ['etcd', 'mongodb'].includes(engine);
 await stage.apply(secretOf('backup-key', { key: fixtureKey }));
 
 function forRelease(name: string, lifecycle: Lifecycle): Lifecycle {
@@ -206,7 +207,16 @@ step('helm upgrade', async () => {
   for (const cluster of clusters) await cluster.settles(cluster.lifecycle.members);
   for (const { name } of all) fingerprints.set(name, await fingerprint(stage, name));
   const here = ['--namespace', operatorNamespace, '--wait', '--timeout', '4m'];
-  await helmOf(stage.bench)('upgrade', releaseName, 'deploy/helm/quorate', '--reset-values', ...here);
+  // This test's own connections to NATS keep the URL that they began with. test/kubernetes/logins.test.ts adds the logins.
+  const logins = stage.operator.natsUrl.includes('@') ? [] : ['--set', 'serverLogins=none'];
+  await helmOf(stage.bench)(
+    'upgrade',
+    releaseName,
+    'deploy/helm/quorate',
+    '--reset-values',
+    ...here,
+    ...logins,
+  );
   const upgradedMs = Date.now();
   for (const cluster of all) {
     // It may have had its first reconcile before Helm returned.

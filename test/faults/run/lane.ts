@@ -9,6 +9,7 @@ import { everyImage } from '../../../services/cli/toolchain/images.ts';
 import type { ProgramPaths } from '../../../services/cli/toolchain/programs.ts';
 import { createKubectl, type Kubectl } from '../../e2e/bench/kubectl.ts';
 import { untilServed } from '../../e2e/stage.ts';
+import { onPort } from '../../support/logins.ts';
 import { beginJournal } from '../hook/journal.ts';
 import { type Link, linkTo, openTunnel } from './link.ts';
 import { defineWorker, type WorkerProcess } from './workers.ts';
@@ -76,8 +77,8 @@ export async function startLane(programs: ProgramPaths): Promise<Lane> {
             ...environment,
             KUBECONFIG: kubeconfigPath,
             QUORATE_INSTANCE: name,
-            NATS_URL: `nats://127.0.0.1:${links.nats.port}`,
-            REDIS_URL: `redis://127.0.0.1:${links.redis.port}`,
+            NATS_URL: onPort(stack.natsUrl, links.nats.port),
+            REDIS_URL: onPort(stack.redisUrl, links.redis.port),
           },
           logPath: join(stack.dir, 'logs', `${name}.log`),
           hook: { folder: hookFolder, tunnelPort: links.members.port },

@@ -1,35 +1,7 @@
-{{/*
-Non-empty if the bundled servers require a login. The reused values of an earlier release lack `serverLogins`.
-`auto` decides at the installation, and an upgrade keeps that decision: the Role of logins.yaml is its record.
-*/}}
-{{- define "quorate.hasLogins" -}}
-{{- $mode := .Values.serverLogins | default "auto" }}
-{{- if eq $mode "generated" }}true
-{{- else if eq $mode "auto" }}
-{{- $role := include "quorate.clusterName" (list . "logins") }}
-{{- if lookup "rbac.authorization.k8s.io/v1" "Role" .Release.Namespace $role }}true
-{{- else }}{{ include "quorate.isNewInstallation" . }}
-{{- end }}
-{{- end }}
-{{- end }}
-
-{{/*
-Non-empty only if Helm sees that no Quorate is installed here. IsInstall alone is also true for `helm template`, and so in
-each rendering of Argo CD, and when Helm takes over the objects of the manifest.
-*/}}
-{{- define "quorate.isNewInstallation" -}}
-{{- if .Release.IsInstall }}
-{{- /* A cluster returns a list, even of a namespace that does not exist. Helm lists Secrets anyway, to find its releases. */}}
-{{- $seesCluster := lookup "v1" "Secret" .Release.Namespace "" }}
-{{- $account := lookup "v1" "ServiceAccount" .Release.Namespace (include "quorate.name" (list . "worker")) }}
-{{- if and $seesCluster (not $account) }}true{{ end }}
-{{- end }}
-{{- end }}
-
 {{/* The Secret with a server's generated password: (list $ "nats"). Empty for an external server, and without logins. */}}
 {{- define "quorate.loginSecret" -}}
 {{- $root := index . 0 }}
-{{- if and (not (index $root.Values (index . 1)).url) (include "quorate.hasLogins" $root) }}
+{{- if and (not (index $root.Values (index . 1)).url) (ne (toString $root.Values.serverLogins) "none") }}
 {{- include "quorate.name" . }}-login
 {{- end }}
 {{- end }}
