@@ -93,7 +93,7 @@ export function rightsTemplates(engines: readonly Engine[]): string {
   ];
   const clusters = engines
     .filter(({ roles }) => roles !== undefined)
-    .map(({ resource: { group, plural, kind }, authField }) => ({ group, plural, kind, authField }));
+    .map(({ resource: { group, plural, kind } }) => ({ group, plural, kind }));
   const made = [...engines.flatMap(({ creates = [] }) => creates), backupResource, restoreResource];
   const owned: ResourceType[] = engines.flatMap((engine) => engine.owned);
   const definitions = definitionsOf(engines);

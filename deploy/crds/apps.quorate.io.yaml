@@ -90,8 +90,9 @@ spec:
                       type: string
                       minLength: 1
                     keepAfterDelete:
-                      description: How long PVCs are retained after the cluster is deleted, e.g. "12h". Defaults to one day. 0
-                        deletes them immediately. A cluster recreated within that time gets its data back.
+                      description: 'How long PVCs are retained after the cluster is deleted, e.g. "12h". Defaults to "forever":
+                        until you delete them. 0 deletes them immediately. A cluster recreated within that
+                        time gets its data back.'
                       x-kubernetes-int-or-string: true
                     path:
                       default: /data
@@ -418,8 +419,9 @@ spec:
                           maximum: 128
                           format: int32
                     recover:
+                      default: true
                       description: A new cluster starts from the newest backup of its kind, namespace and name at this destination.
-                        It starts empty only if there is none.
+                        It starts empty only if there is none. With false, it always starts empty.
                       type: boolean
                     drill:
                       description: Interval between restore tests. Each restores the latest backup into a temporary cluster, replays
@@ -671,17 +673,26 @@ spec:
                       additionalProperties:
                         type: string
                 networkPolicy:
-                  description: Creates a NetworkPolicy that restricts the peer and admin ports to the members and Quorate.
+                  description: The NetworkPolicy that restricts the peer and admin ports to the members and Quorate. A new
+                    cluster gets one, unless allowOpenPorts is true.
                   type: object
                   properties:
                     clients:
-                      description: Who may reach the client port, as "from" in a NetworkPolicy. If unset, anyone may. An empty list
-                        admits no client.
+                      description: Who may reach the client port, as "from" in a NetworkPolicy. If unset, defaultClients decides. An
+                        empty list admits no client.
                       type: array
                       items:
                         type: object
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
+                    defaultClients:
+                      description: "Without clients: who may reach the client port and the sidecars' ports. While another
+                        NetworkPolicy selects the members, only that one admits clients. If unset, anyone may
+                        reach the client port."
+                      type: string
+                      enum:
+                        - Anyone
+                        - Namespace
                     istioAmbient:
                       description: Admits the clients to the tunnel of Istio's ambient mode, and its kubelet probes. The tunnel
                         reaches every port, so add an AuthorizationPolicy.
@@ -759,7 +770,8 @@ spec:
                     - AllowDowntime
                 durability:
                   description: With "strict", a write is acknowledged only once it is synced on more than one member, as far as
-                    the database can. The condition Durable reports the result.
+                    the database can. A new cluster gets "strict" if its database does not sync by itself.
+                    "default" is the same as allowWriteLoss.
                   type: string
                   enum:
                     - default
@@ -796,6 +808,15 @@ spec:
                       type: string
                   required:
                     - windows
+                persistence:
+                  description: "With false, the members have no PVCs: the data is lost with their pods."
+                  type: boolean
+                allowOpenPorts:
+                  description: "Quorate creates no NetworkPolicy: any pod reaches the peer and admin ports."
+                  type: boolean
+                allowUnencryptedBackups:
+                  description: "Backups go to the bucket without backup.encryption: whoever reads the bucket reads the data."
+                  type: boolean
               required:
                 - image
             status:
@@ -1002,6 +1023,11 @@ spec:
                     required:
                       - reason
                       - class
+                risks:
+                  description: The unsafe choices of the spec, and a missing backup. The condition Protected names their fields.
+                  type: array
+                  items:
+                    type: string
                 topology:
                   description: Role, replication state and volume use of each member.
                   type: array

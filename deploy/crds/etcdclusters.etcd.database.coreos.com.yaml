@@ -52,7 +52,6 @@ spec:
                     version in spec.version.
                   type: string
                 version:
-                  default: 3.6.17
                   description: etcd version, e.g. "3.6.17".
                   type: string
                   pattern: ^v?[0-9]+\.[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$
@@ -314,8 +313,9 @@ spec:
                           maximum: 128
                           format: int32
                     recover:
+                      default: true
                       description: A new cluster starts from the newest backup of its kind, namespace and name at this destination.
-                        It starts empty only if there is none.
+                        It starts empty only if there is none. With false, it always starts empty.
                       type: boolean
                     drill:
                       description: Interval between restore tests. Each restores the latest backup into a temporary cluster, replays
@@ -381,8 +381,9 @@ spec:
                       type: string
                       pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
                     keepAfterDelete:
-                      description: How long PVCs are retained after the cluster is deleted, e.g. "12h". Defaults to one day. 0
-                        deletes them immediately. A cluster recreated within that time gets its data back.
+                      description: 'How long PVCs are retained after the cluster is deleted, e.g. "12h". Defaults to "forever":
+                        until you delete them. 0 deletes them immediately. A cluster recreated within that
+                        time gets its data back.'
                       x-kubernetes-int-or-string: true
                 config:
                   description: "etcd settings by flag name, e.g. {quota-backend-bytes: 8589934592}. A change causes a rolling
@@ -400,7 +401,8 @@ spec:
                       type: string
                       minLength: 1
                 tls:
-                  description: Enables TLS between members and for clients. Certificates are issued and renewed automatically.
+                  description: TLS between members and for clients. Certificates are issued and renewed automatically. A new
+                    cluster gets it, unless allowUnencrypted is true.
                   type: object
                   properties:
                     issuerRef:
@@ -436,7 +438,8 @@ spec:
                         maxLength: 253
                         pattern: ^(\*\.)?([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?\.)*[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
                     allowPlaintext:
-                      description: Also accepts clients without TLS. The binding Secrets still direct applications to TLS.
+                      description: Also accepts clients without TLS. The binding Secrets still direct applications to TLS. A
+                        database with one port for both serves only plaintext there.
                       type: boolean
                     clientGracePeriod:
                       description: 'When TLS is enabled on a running cluster: how long plaintext clients are still accepted after
@@ -677,8 +680,8 @@ spec:
                           - name
                         x-kubernetes-preserve-unknown-fields: true
                     persistentVolumeClaimSpec:
-                      description: Spec of each member's PVC. With it, a member keeps its data when its pod is lost. If unset, the
-                        member is lost with its pod.
+                      description: Spec of each member's PVC. Defaults to 10Gi of the default StorageClass, unless spec.persistence
+                        is false.
                       type: object
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
@@ -714,17 +717,26 @@ spec:
                       additionalProperties:
                         type: string
                 networkPolicy:
-                  description: Creates a NetworkPolicy that restricts the peer and admin ports to the members and Quorate.
+                  description: The NetworkPolicy that restricts the peer and admin ports to the members and Quorate. A new
+                    cluster gets one, unless allowOpenPorts is true.
                   type: object
                   properties:
                     clients:
-                      description: Who may reach the client port, as "from" in a NetworkPolicy. If unset, anyone may. An empty list
-                        admits no client.
+                      description: Who may reach the client port, as "from" in a NetworkPolicy. If unset, defaultClients decides. An
+                        empty list admits no client.
                       type: array
                       items:
                         type: object
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
+                    defaultClients:
+                      description: "Without clients: who may reach the client port and the sidecars' ports. While another
+                        NetworkPolicy selects the members, only that one admits clients. If unset, anyone may
+                        reach the client port."
+                      type: string
+                      enum:
+                        - Anyone
+                        - Namespace
                     istioAmbient:
                       description: Admits the clients to the tunnel of Istio's ambient mode, and its kubelet probes. The tunnel
                         reaches every port, so add an AuthorizationPolicy.
@@ -802,7 +814,8 @@ spec:
                     - AllowDowntime
                 durability:
                   description: With "strict", a write is acknowledged only once it is synced on more than one member, as far as
-                    the database can. The condition Durable reports the result.
+                    the database can. A new cluster gets "strict" if its database does not sync by itself.
+                    "default" is the same as allowWriteLoss.
                   type: string
                   enum:
                     - default
@@ -839,6 +852,24 @@ spec:
                       type: string
                   required:
                     - windows
+                allowUnauthenticated:
+                  description: "Clients need no login: whoever reaches the client port can read and delete all data."
+                  type: boolean
+                allowUnencrypted:
+                  description: "Members and clients use no TLS: whoever sees the traffic can read the data."
+                  type: boolean
+                allowOpenPorts:
+                  description: "Quorate creates no NetworkPolicy: any pod reaches the peer and admin ports."
+                  type: boolean
+                persistence:
+                  description: "With false, the members have no PVCs: the data is lost with their pods."
+                  type: boolean
+                allowUnencryptedBackups:
+                  description: "Backups go to the bucket without backup.encryption: whoever reads the bucket reads the data."
+                  type: boolean
+                allowUnencryptedSource:
+                  description: Connects to a source outside Kubernetes without TLS, and so without verifying it.
+                  type: boolean
               required:
                 - size
             status:
@@ -1106,6 +1137,11 @@ spec:
                     required:
                       - reason
                       - class
+                risks:
+                  description: The unsafe choices of the spec, and a missing backup. The condition Protected names their fields.
+                  type: array
+                  items:
+                    type: string
                 topology:
                   description: Role, replication state and volume use of each member.
                   type: array

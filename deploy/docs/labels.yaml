@@ -35,6 +35,8 @@ Labels that Quorate sets:
 Internal annotations on resources:
   accepted-spec: The last valid and approved spec.
   asked-by: The release that has requested this resource.
+  defaults: What an absent field of the spec means for this cluster, and the values that Quorate has filled in.
+  protections: The protections that the cluster has. Also on its pods and PVCs, so that they survive the resource.
   format: The version of the stored state. Also on owned objects.
   requested-by: On a Restore that works for a tenant. The namespace, name and uid of the tenant's Restore.
   held-by: The release that manages this resource. Absent for the main release.

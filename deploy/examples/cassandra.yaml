@@ -4,5 +4,3 @@ metadata:
   name: example-cassandra
 spec:
   members: 3
-  tls: {}
-  networkPolicy: {}

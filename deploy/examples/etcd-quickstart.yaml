@@ -1,4 +1,4 @@
-# For a first look: it has no volumes, password or TLS. Start from etcd.yaml for real data.
+# For a first look: clients of its own namespace need no password or TLS. etcd.yaml has both.
 apiVersion: etcd.database.coreos.com/v1beta2
 kind: EtcdCluster
 metadata:

@@ -5,8 +5,6 @@ metadata:
 spec:
   size: 3
   password: {}
-  tls: {}
-  networkPolicy: {}
   pod:
     persistentVolumeClaimSpec:
       resources: { requests: { storage: 1Gi } }

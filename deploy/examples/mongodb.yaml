@@ -4,5 +4,3 @@ metadata:
   name: example-mongodb
 spec:
   members: 3
-  tls: {}
-  networkPolicy: {}

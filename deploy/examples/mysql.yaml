@@ -6,4 +6,3 @@ spec:
   members: 3
   innodbOnly: true
   tls: {}
-  networkPolicy: {}

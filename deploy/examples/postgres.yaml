@@ -4,5 +4,3 @@ metadata:
   name: example-postgres
 spec:
   members: 3
-  tls: {}
-  networkPolicy: {}

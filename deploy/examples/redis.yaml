@@ -5,6 +5,3 @@ metadata:
 spec:
   shards: 3
   replicas: 1
-  password: {}
-  tls: {}
-  networkPolicy: {}

@@ -4,6 +4,3 @@ metadata:
   name: example-zookeeper
 spec:
   members: 3
-  password: {}
-  tls: {}
-  networkPolicy: {}

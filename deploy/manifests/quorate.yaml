@@ -350,8 +350,9 @@ spec:
                       type: string
                       minLength: 1
                     keepAfterDelete:
-                      description: How long PVCs are retained after the cluster is deleted, e.g. "12h". Defaults to one day. 0
-                        deletes them immediately. A cluster recreated within that time gets its data back.
+                      description: 'How long PVCs are retained after the cluster is deleted, e.g. "12h". Defaults to "forever":
+                        until you delete them. 0 deletes them immediately. A cluster recreated within that
+                        time gets its data back.'
                       x-kubernetes-int-or-string: true
                     path:
                       default: /data
@@ -678,8 +679,9 @@ spec:
                           maximum: 128
                           format: int32
                     recover:
+                      default: true
                       description: A new cluster starts from the newest backup of its kind, namespace and name at this destination.
-                        It starts empty only if there is none.
+                        It starts empty only if there is none. With false, it always starts empty.
                       type: boolean
                     drill:
                       description: Interval between restore tests. Each restores the latest backup into a temporary cluster, replays
@@ -931,17 +933,26 @@ spec:
                       additionalProperties:
                         type: string
                 networkPolicy:
-                  description: Creates a NetworkPolicy that restricts the peer and admin ports to the members and Quorate.
+                  description: The NetworkPolicy that restricts the peer and admin ports to the members and Quorate. A new
+                    cluster gets one, unless allowOpenPorts is true.
                   type: object
                   properties:
                     clients:
-                      description: Who may reach the client port, as "from" in a NetworkPolicy. If unset, anyone may. An empty list
-                        admits no client.
+                      description: Who may reach the client port, as "from" in a NetworkPolicy. If unset, defaultClients decides. An
+                        empty list admits no client.
                       type: array
                       items:
                         type: object
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
+                    defaultClients:
+                      description: "Without clients: who may reach the client port and the sidecars' ports. While another
+                        NetworkPolicy selects the members, only that one admits clients. If unset, anyone may
+                        reach the client port."
+                      type: string
+                      enum:
+                        - Anyone
+                        - Namespace
                     istioAmbient:
                       description: Admits the clients to the tunnel of Istio's ambient mode, and its kubelet probes. The tunnel
                         reaches every port, so add an AuthorizationPolicy.
@@ -1019,7 +1030,8 @@ spec:
                     - AllowDowntime
                 durability:
                   description: With "strict", a write is acknowledged only once it is synced on more than one member, as far as
-                    the database can. The condition Durable reports the result.
+                    the database can. A new cluster gets "strict" if its database does not sync by itself.
+                    "default" is the same as allowWriteLoss.
                   type: string
                   enum:
                     - default
@@ -1056,6 +1068,15 @@ spec:
                       type: string
                   required:
                     - windows
+                persistence:
+                  description: "With false, the members have no PVCs: the data is lost with their pods."
+                  type: boolean
+                allowOpenPorts:
+                  description: "Quorate creates no NetworkPolicy: any pod reaches the peer and admin ports."
+                  type: boolean
+                allowUnencryptedBackups:
+                  description: "Backups go to the bucket without backup.encryption: whoever reads the bucket reads the data."
+                  type: boolean
               required:
                 - image
             status:
@@ -1262,6 +1283,11 @@ spec:
                     required:
                       - reason
                       - class
+                risks:
+                  description: The unsafe choices of the spec, and a missing backup. The condition Protected names their fields.
+                  type: array
+                  items:
+                    type: string
                 topology:
                   description: Role, replication state and volume use of each member.
                   type: array
@@ -1928,7 +1954,6 @@ spec:
               type: object
               properties:
                 version:
-                  default: 5.0.9
                   description: Cassandra version, e.g. "5.0.9".
                   type: string
                   pattern: ^(4\.1|([5-9]|[1-9][0-9]+)\.[0-9]+)\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$
@@ -1986,8 +2011,9 @@ spec:
                       type: string
                       minLength: 1
                     keepAfterDelete:
-                      description: How long PVCs are retained after the cluster is deleted, e.g. "12h". Defaults to one day. 0
-                        deletes them immediately. A cluster recreated within that time gets its data back.
+                      description: 'How long PVCs are retained after the cluster is deleted, e.g. "12h". Defaults to "forever":
+                        until you delete them. 0 deletes them immediately. A cluster recreated within that
+                        time gets its data back.'
                       x-kubernetes-int-or-string: true
                     log:
                       description: A second PVC for each member, for its commit log. Adding or removing it restarts the members one
@@ -2138,7 +2164,8 @@ spec:
                     can reappear if repairs are further apart than gc_grace_seconds (ten days).
                   x-kubernetes-int-or-string: true
                 tls:
-                  description: Enables TLS between members and for clients. Certificates are issued and renewed automatically.
+                  description: TLS between members and for clients. Certificates are issued and renewed automatically. A new
+                    cluster gets it, unless allowUnencrypted is true.
                   type: object
                   properties:
                     issuerRef:
@@ -2174,7 +2201,8 @@ spec:
                         maxLength: 253
                         pattern: ^(\*\.)?([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?\.)*[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
                     allowPlaintext:
-                      description: Also accepts clients without TLS. The binding Secrets still direct applications to TLS.
+                      description: Also accepts clients without TLS. The binding Secrets still direct applications to TLS. A
+                        database with one port for both serves only plaintext there.
                       type: boolean
                     clientGracePeriod:
                       description: 'When TLS is enabled on a running cluster: how long plaintext clients are still accepted after
@@ -2423,8 +2451,9 @@ spec:
                           maximum: 128
                           format: int32
                     recover:
+                      default: true
                       description: A new cluster starts from the newest backup of its kind, namespace and name at this destination.
-                        It starts empty only if there is none.
+                        It starts empty only if there is none. With false, it always starts empty.
                       type: boolean
                     drill:
                       description: Interval between restore tests. Each restores the latest backup into a temporary cluster, replays
@@ -2700,17 +2729,26 @@ spec:
                       additionalProperties:
                         type: string
                 networkPolicy:
-                  description: Creates a NetworkPolicy that restricts the peer and admin ports to the members and Quorate.
+                  description: The NetworkPolicy that restricts the peer and admin ports to the members and Quorate. A new
+                    cluster gets one, unless allowOpenPorts is true.
                   type: object
                   properties:
                     clients:
-                      description: Who may reach the client port, as "from" in a NetworkPolicy. If unset, anyone may. An empty list
-                        admits no client.
+                      description: Who may reach the client port, as "from" in a NetworkPolicy. If unset, defaultClients decides. An
+                        empty list admits no client.
                       type: array
                       items:
                         type: object
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
+                    defaultClients:
+                      description: "Without clients: who may reach the client port and the sidecars' ports. While another
+                        NetworkPolicy selects the members, only that one admits clients. If unset, anyone may
+                        reach the client port."
+                      type: string
+                      enum:
+                        - Anyone
+                        - Namespace
                     istioAmbient:
                       description: Admits the clients to the tunnel of Istio's ambient mode, and its kubelet probes. The tunnel
                         reaches every port, so add an AuthorizationPolicy.
@@ -2788,7 +2826,8 @@ spec:
                     - AllowDowntime
                 durability:
                   description: With "strict", a write is acknowledged only once it is synced on more than one member, as far as
-                    the database can. The condition Durable reports the result.
+                    the database can. A new cluster gets "strict" if its database does not sync by itself.
+                    "default" is the same as allowWriteLoss.
                   type: string
                   enum:
                     - default
@@ -2825,6 +2864,19 @@ spec:
                       type: string
                   required:
                     - windows
+                allowUnencrypted:
+                  description: "Members and clients use no TLS: whoever sees the traffic can read the data."
+                  type: boolean
+                allowWriteLoss:
+                  description: A write is acknowledged before it is synced on more than one member. A power loss or a lost
+                    volume can lose it.
+                  type: boolean
+                allowOpenPorts:
+                  description: "Quorate creates no NetworkPolicy: any pod reaches the peer and admin ports."
+                  type: boolean
+                allowUnencryptedBackups:
+                  description: "Backups go to the bucket without backup.encryption: whoever reads the bucket reads the data."
+                  type: boolean
             status:
               type: object
               properties:
@@ -3029,6 +3081,11 @@ spec:
                     required:
                       - reason
                       - class
+                risks:
+                  description: The unsafe choices of the spec, and a missing backup. The condition Protected names their fields.
+                  type: array
+                  items:
+                    type: string
                 topology:
                   description: Role, replication state and volume use of each member.
                   type: array
@@ -3822,7 +3879,6 @@ spec:
                     version in spec.version.
                   type: string
                 version:
-                  default: 3.6.17
                   description: etcd version, e.g. "3.6.17".
                   type: string
                   pattern: ^v?[0-9]+\.[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$
@@ -4084,8 +4140,9 @@ spec:
                           maximum: 128
                           format: int32
                     recover:
+                      default: true
                       description: A new cluster starts from the newest backup of its kind, namespace and name at this destination.
-                        It starts empty only if there is none.
+                        It starts empty only if there is none. With false, it always starts empty.
                       type: boolean
                     drill:
                       description: Interval between restore tests. Each restores the latest backup into a temporary cluster, replays
@@ -4151,8 +4208,9 @@ spec:
                       type: string
                       pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
                     keepAfterDelete:
-                      description: How long PVCs are retained after the cluster is deleted, e.g. "12h". Defaults to one day. 0
-                        deletes them immediately. A cluster recreated within that time gets its data back.
+                      description: 'How long PVCs are retained after the cluster is deleted, e.g. "12h". Defaults to "forever":
+                        until you delete them. 0 deletes them immediately. A cluster recreated within that
+                        time gets its data back.'
                       x-kubernetes-int-or-string: true
                 config:
                   description: "etcd settings by flag name, e.g. {quota-backend-bytes: 8589934592}. A change causes a rolling
@@ -4170,7 +4228,8 @@ spec:
                       type: string
                       minLength: 1
                 tls:
-                  description: Enables TLS between members and for clients. Certificates are issued and renewed automatically.
+                  description: TLS between members and for clients. Certificates are issued and renewed automatically. A new
+                    cluster gets it, unless allowUnencrypted is true.
                   type: object
                   properties:
                     issuerRef:
@@ -4206,7 +4265,8 @@ spec:
                         maxLength: 253
                         pattern: ^(\*\.)?([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?\.)*[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
                     allowPlaintext:
-                      description: Also accepts clients without TLS. The binding Secrets still direct applications to TLS.
+                      description: Also accepts clients without TLS. The binding Secrets still direct applications to TLS. A
+                        database with one port for both serves only plaintext there.
                       type: boolean
                     clientGracePeriod:
                       description: 'When TLS is enabled on a running cluster: how long plaintext clients are still accepted after
@@ -4447,8 +4507,8 @@ spec:
                           - name
                         x-kubernetes-preserve-unknown-fields: true
                     persistentVolumeClaimSpec:
-                      description: Spec of each member's PVC. With it, a member keeps its data when its pod is lost. If unset, the
-                        member is lost with its pod.
+                      description: Spec of each member's PVC. Defaults to 10Gi of the default StorageClass, unless spec.persistence
+                        is false.
                       type: object
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
@@ -4484,17 +4544,26 @@ spec:
                       additionalProperties:
                         type: string
                 networkPolicy:
-                  description: Creates a NetworkPolicy that restricts the peer and admin ports to the members and Quorate.
+                  description: The NetworkPolicy that restricts the peer and admin ports to the members and Quorate. A new
+                    cluster gets one, unless allowOpenPorts is true.
                   type: object
                   properties:
                     clients:
-                      description: Who may reach the client port, as "from" in a NetworkPolicy. If unset, anyone may. An empty list
-                        admits no client.
+                      description: Who may reach the client port, as "from" in a NetworkPolicy. If unset, defaultClients decides. An
+                        empty list admits no client.
                       type: array
                       items:
                         type: object
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
+                    defaultClients:
+                      description: "Without clients: who may reach the client port and the sidecars' ports. While another
+                        NetworkPolicy selects the members, only that one admits clients. If unset, anyone may
+                        reach the client port."
+                      type: string
+                      enum:
+                        - Anyone
+                        - Namespace
                     istioAmbient:
                       description: Admits the clients to the tunnel of Istio's ambient mode, and its kubelet probes. The tunnel
                         reaches every port, so add an AuthorizationPolicy.
@@ -4572,7 +4641,8 @@ spec:
                     - AllowDowntime
                 durability:
                   description: With "strict", a write is acknowledged only once it is synced on more than one member, as far as
-                    the database can. The condition Durable reports the result.
+                    the database can. A new cluster gets "strict" if its database does not sync by itself.
+                    "default" is the same as allowWriteLoss.
                   type: string
                   enum:
                     - default
@@ -4609,6 +4679,24 @@ spec:
                       type: string
                   required:
                     - windows
+                allowUnauthenticated:
+                  description: "Clients need no login: whoever reaches the client port can read and delete all data."
+                  type: boolean
+                allowUnencrypted:
+                  description: "Members and clients use no TLS: whoever sees the traffic can read the data."
+                  type: boolean
+                allowOpenPorts:
+                  description: "Quorate creates no NetworkPolicy: any pod reaches the peer and admin ports."
+                  type: boolean
+                persistence:
+                  description: "With false, the members have no PVCs: the data is lost with their pods."
+                  type: boolean
+                allowUnencryptedBackups:
+                  description: "Backups go to the bucket without backup.encryption: whoever reads the bucket reads the data."
+                  type: boolean
+                allowUnencryptedSource:
+                  description: Connects to a source outside Kubernetes without TLS, and so without verifying it.
+                  type: boolean
               required:
                 - size
             status:
@@ -4876,6 +4964,11 @@ spec:
                     required:
                       - reason
                       - class
+                risks:
+                  description: The unsafe choices of the spec, and a missing backup. The condition Protected names their fields.
+                  type: array
+                  items:
+                    type: string
                 topology:
                   description: Role, replication state and volume use of each member.
                   type: array
@@ -5323,7 +5416,6 @@ spec:
               type: object
               properties:
                 version:
-                  default: 4.4.0
                   description: Kafka version, e.g. "4.4.0".
                   type: string
                   pattern: ^(3\.9|([4-9]|[1-9][0-9]+)\.[0-9]+)\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$
@@ -5588,8 +5680,9 @@ spec:
                       type: string
                       minLength: 1
                     keepAfterDelete:
-                      description: How long PVCs are retained after the cluster is deleted, e.g. "12h". Defaults to one day. 0
-                        deletes them immediately. A cluster recreated within that time gets its data back.
+                      description: 'How long PVCs are retained after the cluster is deleted, e.g. "12h". Defaults to "forever":
+                        until you delete them. 0 deletes them immediately. A cluster recreated within that
+                        time gets its data back.'
                       x-kubernetes-int-or-string: true
                 moveRate:
                   default: 50Mi
@@ -5603,7 +5696,8 @@ spec:
                   additionalProperties:
                     x-kubernetes-preserve-unknown-fields: true
                 tls:
-                  description: Enables TLS between members and for clients. Certificates are issued and renewed automatically.
+                  description: TLS between members and for clients. Certificates are issued and renewed automatically. A new
+                    cluster gets it, unless allowUnencrypted is true.
                   type: object
                   properties:
                     issuerRef:
@@ -5639,7 +5733,8 @@ spec:
                         maxLength: 253
                         pattern: ^(\*\.)?([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?\.)*[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
                     allowPlaintext:
-                      description: Also accepts clients without TLS. The binding Secrets still direct applications to TLS.
+                      description: Also accepts clients without TLS. The binding Secrets still direct applications to TLS. A
+                        database with one port for both serves only plaintext there.
                       type: boolean
                     clientGracePeriod:
                       description: 'When TLS is enabled on a running cluster: how long plaintext clients are still accepted after
@@ -6326,8 +6421,9 @@ spec:
                           maximum: 128
                           format: int32
                     recover:
+                      default: true
                       description: A new cluster starts from the newest backup of its kind, namespace and name at this destination.
-                        It starts empty only if there is none.
+                        It starts empty only if there is none. With false, it always starts empty.
                       type: boolean
                     drill:
                       description: Interval between restore tests. Each restores the latest backup into a temporary cluster, replays
@@ -6627,17 +6723,26 @@ spec:
                       additionalProperties:
                         type: string
                 networkPolicy:
-                  description: Creates a NetworkPolicy that restricts the peer and admin ports to the members and Quorate.
+                  description: The NetworkPolicy that restricts the peer and admin ports to the members and Quorate. A new
+                    cluster gets one, unless allowOpenPorts is true.
                   type: object
                   properties:
                     clients:
-                      description: Who may reach the client port, as "from" in a NetworkPolicy. If unset, anyone may. An empty list
-                        admits no client.
+                      description: Who may reach the client port, as "from" in a NetworkPolicy. If unset, defaultClients decides. An
+                        empty list admits no client.
                       type: array
                       items:
                         type: object
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
+                    defaultClients:
+                      description: "Without clients: who may reach the client port and the sidecars' ports. While another
+                        NetworkPolicy selects the members, only that one admits clients. If unset, anyone may
+                        reach the client port."
+                      type: string
+                      enum:
+                        - Anyone
+                        - Namespace
                     istioAmbient:
                       description: Admits the clients to the tunnel of Istio's ambient mode, and its kubelet probes. The tunnel
                         reaches every port, so add an AuthorizationPolicy.
@@ -6692,7 +6797,8 @@ spec:
                     - AllowDowntime
                 durability:
                   description: With "strict", a write is acknowledged only once it is synced on more than one member, as far as
-                    the database can. The condition Durable reports the result.
+                    the database can. A new cluster gets "strict" if its database does not sync by itself.
+                    "default" is the same as allowWriteLoss.
                   type: string
                   enum:
                     - default
@@ -6729,6 +6835,25 @@ spec:
                       type: string
                   required:
                     - windows
+                allowUnauthenticated:
+                  description: "Clients need no login: whoever reaches the client port can read and delete all data."
+                  type: boolean
+                allowUnencrypted:
+                  description: "Members and clients use no TLS: whoever sees the traffic can read the data."
+                  type: boolean
+                allowWriteLoss:
+                  description: A write is acknowledged before it is synced on more than one member. A power loss or a lost
+                    volume can lose it.
+                  type: boolean
+                allowOpenPorts:
+                  description: "Quorate creates no NetworkPolicy: any pod reaches the peer and admin ports."
+                  type: boolean
+                allowUnencryptedBackups:
+                  description: "Backups go to the bucket without backup.encryption: whoever reads the bucket reads the data."
+                  type: boolean
+                allowUnencryptedSource:
+                  description: Connects to a source outside Kubernetes without TLS, and so without verifying it.
+                  type: boolean
             status:
               type: object
               properties:
@@ -6933,6 +7058,11 @@ spec:
                     required:
                       - reason
                       - class
+                risks:
+                  description: The unsafe choices of the spec, and a missing backup. The condition Protected names their fields.
+                  type: array
+                  items:
+                    type: string
                 topology:
                   description: Role, replication state and volume use of each member.
                   type: array
@@ -7231,7 +7361,6 @@ spec:
               type: object
               properties:
                 version:
-                  default: 8.0.38
                   description: MongoDB version, e.g. "8.0.38". The minimum is 4.4.2.
                   type: string
                   pattern: ^(4\.4\.([2-9]|[1-9][0-9]+)|([5-9]|[1-9][0-9]+)\.[0-9]+\.[0-9]+)([-+.][0-9A-Za-z.+-]+)?$
@@ -7273,8 +7402,9 @@ spec:
                       type: string
                       minLength: 1
                     keepAfterDelete:
-                      description: How long PVCs are retained after the cluster is deleted, e.g. "12h". Defaults to one day. 0
-                        deletes them immediately. A cluster recreated within that time gets its data back.
+                      description: 'How long PVCs are retained after the cluster is deleted, e.g. "12h". Defaults to "forever":
+                        until you delete them. 0 deletes them immediately. A cluster recreated within that
+                        time gets its data back.'
                       x-kubernetes-int-or-string: true
                 config:
                   description: "mongod.conf settings, e.g. {operationProfiling: {mode: slowOp}}."
@@ -7484,7 +7614,8 @@ spec:
                     required:
                       - name
                 tls:
-                  description: Enables TLS between members and for clients. Certificates are issued and renewed automatically.
+                  description: TLS between members and for clients. Certificates are issued and renewed automatically. A new
+                    cluster gets it, unless allowUnencrypted is true.
                   type: object
                   properties:
                     issuerRef:
@@ -7520,7 +7651,8 @@ spec:
                         maxLength: 253
                         pattern: ^(\*\.)?([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?\.)*[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
                     allowPlaintext:
-                      description: Also accepts clients without TLS. The binding Secrets still direct applications to TLS.
+                      description: Also accepts clients without TLS. The binding Secrets still direct applications to TLS. A
+                        database with one port for both serves only plaintext there.
                       type: boolean
                     clientGracePeriod:
                       description: 'When TLS is enabled on a running cluster: how long plaintext clients are still accepted after
@@ -7776,8 +7908,9 @@ spec:
                           maximum: 128
                           format: int32
                     recover:
+                      default: true
                       description: A new cluster starts from the newest backup of its kind, namespace and name at this destination.
-                        It starts empty only if there is none.
+                        It starts empty only if there is none. With false, it always starts empty.
                       type: boolean
                     drill:
                       description: Interval between restore tests. Each restores the latest backup into a temporary cluster, replays
@@ -7807,9 +7940,8 @@ spec:
                         required:
                           - query
                     continuous:
-                      default: false
                       description: Archives every write within seconds. This enables point-in-time recovery (PITR) with a Restore's
-                        "at".
+                        "at". On by default if backups are scheduled, and go to a bucket.
                       type: boolean
                     type:
                       description: 'Backup type, if the database has several. Its page names the default. A physical backup copies
@@ -8169,17 +8301,26 @@ spec:
                       additionalProperties:
                         type: string
                 networkPolicy:
-                  description: Creates a NetworkPolicy that restricts the peer and admin ports to the members and Quorate.
+                  description: The NetworkPolicy that restricts the peer and admin ports to the members and Quorate. A new
+                    cluster gets one, unless allowOpenPorts is true.
                   type: object
                   properties:
                     clients:
-                      description: Who may reach the client port, as "from" in a NetworkPolicy. If unset, anyone may. An empty list
-                        admits no client.
+                      description: Who may reach the client port, as "from" in a NetworkPolicy. If unset, defaultClients decides. An
+                        empty list admits no client.
                       type: array
                       items:
                         type: object
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
+                    defaultClients:
+                      description: "Without clients: who may reach the client port and the sidecars' ports. While another
+                        NetworkPolicy selects the members, only that one admits clients. If unset, anyone may
+                        reach the client port."
+                      type: string
+                      enum:
+                        - Anyone
+                        - Namespace
                     istioAmbient:
                       description: Admits the clients to the tunnel of Istio's ambient mode, and its kubelet probes. The tunnel
                         reaches every port, so add an AuthorizationPolicy.
@@ -8234,7 +8375,8 @@ spec:
                     - AllowDowntime
                 durability:
                   description: With "strict", a write is acknowledged only once it is synced on more than one member, as far as
-                    the database can. The condition Durable reports the result.
+                    the database can. A new cluster gets "strict" if its database does not sync by itself.
+                    "default" is the same as allowWriteLoss.
                   type: string
                   enum:
                     - default
@@ -8271,6 +8413,18 @@ spec:
                       type: string
                   required:
                     - windows
+                allowUnencrypted:
+                  description: "Members and clients use no TLS: whoever sees the traffic can read the data."
+                  type: boolean
+                allowOpenPorts:
+                  description: "Quorate creates no NetworkPolicy: any pod reaches the peer and admin ports."
+                  type: boolean
+                allowUnencryptedBackups:
+                  description: "Backups go to the bucket without backup.encryption: whoever reads the bucket reads the data."
+                  type: boolean
+                allowUnencryptedSource:
+                  description: Connects to a source outside Kubernetes without TLS, and so without verifying it.
+                  type: boolean
             status:
               type: object
               properties:
@@ -8475,6 +8629,11 @@ spec:
                     required:
                       - reason
                       - class
+                risks:
+                  description: The unsafe choices of the spec, and a missing backup. The condition Protected names their fields.
+                  type: array
+                  items:
+                    type: string
                 topology:
                   description: Role, replication state and volume use of each member.
                   type: array
@@ -9239,7 +9398,6 @@ spec:
                   maximum: 9
                   format: int32
                 version:
-                  default: 8.4.11
                   description: MySQL version, e.g. "8.4.11".
                   type: string
                   pattern: ^[0-9]+\.[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$
@@ -9365,7 +9523,8 @@ spec:
                   required:
                     - name
                 tls:
-                  description: Enables TLS between members and for clients. Certificates are issued and renewed automatically.
+                  description: TLS between members and for clients. Certificates are issued and renewed automatically. A new
+                    cluster gets it, unless allowUnencrypted is true.
                   type: object
                   properties:
                     issuerRef:
@@ -9401,7 +9560,8 @@ spec:
                         maxLength: 253
                         pattern: ^(\*\.)?([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?\.)*[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
                     allowPlaintext:
-                      description: Also accepts clients without TLS. The binding Secrets still direct applications to TLS.
+                      description: Also accepts clients without TLS. The binding Secrets still direct applications to TLS. A
+                        database with one port for both serves only plaintext there.
                       type: boolean
                     clientGracePeriod:
                       description: 'When TLS is enabled on a running cluster: how long plaintext clients are still accepted after
@@ -10157,8 +10317,9 @@ spec:
                           maximum: 128
                           format: int32
                     recover:
+                      default: true
                       description: A new cluster starts from the newest backup of its kind, namespace and name at this destination.
-                        It starts empty only if there is none.
+                        It starts empty only if there is none. With false, it always starts empty.
                       type: boolean
                     drill:
                       description: Interval between restore tests. Each restores the latest backup into a temporary cluster, replays
@@ -10188,9 +10349,8 @@ spec:
                         required:
                           - query
                     continuous:
-                      default: false
                       description: Archives every write within seconds. This enables point-in-time recovery (PITR) with a Restore's
-                        "at".
+                        "at". On by default if backups are scheduled, and go to a bucket.
                       type: boolean
                     type:
                       description: 'Backup type, if the database has several. Its page names the default. A physical backup copies
@@ -10220,8 +10380,9 @@ spec:
                       type: string
                       pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
                     keepAfterDelete:
-                      description: How long PVCs are retained after the cluster is deleted, e.g. "12h". Defaults to one day. 0
-                        deletes them immediately. A cluster recreated within that time gets its data back.
+                      description: 'How long PVCs are retained after the cluster is deleted, e.g. "12h". Defaults to "forever":
+                        until you delete them. 0 deletes them immediately. A cluster recreated within that
+                        time gets its data back.'
                       x-kubernetes-int-or-string: true
                     log:
                       description: A second PVC for each member, for its binlog. Adding or removing it restarts the members one at a
@@ -10469,17 +10630,26 @@ spec:
                       additionalProperties:
                         type: string
                 networkPolicy:
-                  description: Creates a NetworkPolicy that restricts the peer and admin ports to the members and Quorate.
+                  description: The NetworkPolicy that restricts the peer and admin ports to the members and Quorate. A new
+                    cluster gets one, unless allowOpenPorts is true.
                   type: object
                   properties:
                     clients:
-                      description: Who may reach the client port, as "from" in a NetworkPolicy. If unset, anyone may. An empty list
-                        admits no client.
+                      description: Who may reach the client port, as "from" in a NetworkPolicy. If unset, defaultClients decides. An
+                        empty list admits no client.
                       type: array
                       items:
                         type: object
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
+                    defaultClients:
+                      description: "Without clients: who may reach the client port and the sidecars' ports. While another
+                        NetworkPolicy selects the members, only that one admits clients. If unset, anyone may
+                        reach the client port."
+                      type: string
+                      enum:
+                        - Anyone
+                        - Namespace
                     istioAmbient:
                       description: Admits the clients to the tunnel of Istio's ambient mode, and its kubelet probes. The tunnel
                         reaches every port, so add an AuthorizationPolicy.
@@ -10557,7 +10727,8 @@ spec:
                     - AllowDowntime
                 durability:
                   description: With "strict", a write is acknowledged only once it is synced on more than one member, as far as
-                    the database can. The condition Durable reports the result.
+                    the database can. A new cluster gets "strict" if its database does not sync by itself.
+                    "default" is the same as allowWriteLoss.
                   type: string
                   enum:
                     - default
@@ -10594,6 +10765,18 @@ spec:
                       type: string
                   required:
                     - windows
+                allowUnencrypted:
+                  description: "Members and clients use no TLS: whoever sees the traffic can read the data."
+                  type: boolean
+                allowOpenPorts:
+                  description: "Quorate creates no NetworkPolicy: any pod reaches the peer and admin ports."
+                  type: boolean
+                allowUnencryptedBackups:
+                  description: "Backups go to the bucket without backup.encryption: whoever reads the bucket reads the data."
+                  type: boolean
+                allowUnencryptedSource:
+                  description: Connects to a source outside Kubernetes without TLS, and so without verifying it.
+                  type: boolean
               x-kubernetes-preserve-unknown-fields: true
             status:
               type: object
@@ -10799,6 +10982,11 @@ spec:
                     required:
                       - reason
                       - class
+                risks:
+                  description: The unsafe choices of the spec, and a missing backup. The condition Protected names their fields.
+                  type: array
+                  items:
+                    type: string
                 topology:
                   description: Role, replication state and volume use of each member.
                   type: array
@@ -11270,7 +11458,6 @@ spec:
               type: object
               properties:
                 version:
-                  default: 2.14.10
                   description: NATS version, e.g. "2.14.10".
                   type: string
                   pattern: ^[0-9]+\.[0-9]+\.[0-9]+$
@@ -11307,8 +11494,9 @@ spec:
                       type: string
                       minLength: 1
                     keepAfterDelete:
-                      description: How long PVCs are retained after the cluster is deleted, e.g. "12h". Defaults to one day. 0
-                        deletes them immediately. A cluster recreated within that time gets its data back.
+                      description: 'How long PVCs are retained after the cluster is deleted, e.g. "12h". Defaults to "forever":
+                        until you delete them. 0 deletes them immediately. A cluster recreated within that
+                        time gets its data back.'
                       x-kubernetes-int-or-string: true
                 config:
                   description: "nats-server settings, e.g. {max_payload: 8MB}. A change causes a rolling restart."
@@ -11326,7 +11514,8 @@ spec:
                       type: string
                       minLength: 1
                 tls:
-                  description: Enables TLS between members and for clients. Certificates are issued and renewed automatically.
+                  description: TLS between members and for clients. Certificates are issued and renewed automatically. A new
+                    cluster gets it, unless allowUnencrypted is true.
                   type: object
                   properties:
                     issuerRef:
@@ -11362,7 +11551,8 @@ spec:
                         maxLength: 253
                         pattern: ^(\*\.)?([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?\.)*[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
                     allowPlaintext:
-                      description: Also accepts clients without TLS. The binding Secrets still direct applications to TLS.
+                      description: Also accepts clients without TLS. The binding Secrets still direct applications to TLS. A
+                        database with one port for both serves only plaintext there.
                       type: boolean
                     clientGracePeriod:
                       description: 'When TLS is enabled on a running cluster: how long plaintext clients are still accepted after
@@ -11611,8 +11801,9 @@ spec:
                           maximum: 128
                           format: int32
                     recover:
+                      default: true
                       description: A new cluster starts from the newest backup of its kind, namespace and name at this destination.
-                        It starts empty only if there is none.
+                        It starts empty only if there is none. With false, it always starts empty.
                       type: boolean
                     drill:
                       description: Interval between restore tests. Each restores the latest backup into a temporary cluster, replays
@@ -11894,17 +12085,26 @@ spec:
                       additionalProperties:
                         type: string
                 networkPolicy:
-                  description: Creates a NetworkPolicy that restricts the peer and admin ports to the members and Quorate.
+                  description: The NetworkPolicy that restricts the peer and admin ports to the members and Quorate. A new
+                    cluster gets one, unless allowOpenPorts is true.
                   type: object
                   properties:
                     clients:
-                      description: Who may reach the client port, as "from" in a NetworkPolicy. If unset, anyone may. An empty list
-                        admits no client.
+                      description: Who may reach the client port, as "from" in a NetworkPolicy. If unset, defaultClients decides. An
+                        empty list admits no client.
                       type: array
                       items:
                         type: object
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
+                    defaultClients:
+                      description: "Without clients: who may reach the client port and the sidecars' ports. While another
+                        NetworkPolicy selects the members, only that one admits clients. If unset, anyone may
+                        reach the client port."
+                      type: string
+                      enum:
+                        - Anyone
+                        - Namespace
                     istioAmbient:
                       description: Admits the clients to the tunnel of Istio's ambient mode, and its kubelet probes. The tunnel
                         reaches every port, so add an AuthorizationPolicy.
@@ -11982,7 +12182,8 @@ spec:
                     - AllowDowntime
                 durability:
                   description: With "strict", a write is acknowledged only once it is synced on more than one member, as far as
-                    the database can. The condition Durable reports the result.
+                    the database can. A new cluster gets "strict" if its database does not sync by itself.
+                    "default" is the same as allowWriteLoss.
                   type: string
                   enum:
                     - default
@@ -12019,6 +12220,25 @@ spec:
                       type: string
                   required:
                     - windows
+                allowUnauthenticated:
+                  description: "Clients need no login: whoever reaches the client port can read and delete all data."
+                  type: boolean
+                allowUnencrypted:
+                  description: "Members and clients use no TLS: whoever sees the traffic can read the data."
+                  type: boolean
+                allowWriteLoss:
+                  description: A write is acknowledged before it is synced on more than one member. A power loss or a lost
+                    volume can lose it.
+                  type: boolean
+                allowOpenPorts:
+                  description: "Quorate creates no NetworkPolicy: any pod reaches the peer and admin ports."
+                  type: boolean
+                allowUnencryptedBackups:
+                  description: "Backups go to the bucket without backup.encryption: whoever reads the bucket reads the data."
+                  type: boolean
+                allowUnencryptedSource:
+                  description: Connects to a source outside Kubernetes without TLS, and so without verifying it.
+                  type: boolean
             status:
               type: object
               properties:
@@ -12223,6 +12443,11 @@ spec:
                     required:
                       - reason
                       - class
+                risks:
+                  description: The unsafe choices of the spec, and a missing backup. The condition Protected names their fields.
+                  type: array
+                  items:
+                    type: string
                 topology:
                   description: Role, replication state and volume use of each member.
                   type: array
@@ -12521,7 +12746,6 @@ spec:
               type: object
               properties:
                 version:
-                  default: "17.12"
                   description: PostgreSQL version, e.g. "17.12".
                   type: string
                   pattern: ^[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$
@@ -12559,8 +12783,9 @@ spec:
                       type: string
                       minLength: 1
                     keepAfterDelete:
-                      description: How long PVCs are retained after the cluster is deleted, e.g. "12h". Defaults to one day. 0
-                        deletes them immediately. A cluster recreated within that time gets its data back.
+                      description: 'How long PVCs are retained after the cluster is deleted, e.g. "12h". Defaults to "forever":
+                        until you delete them. 0 deletes them immediately. A cluster recreated within that
+                        time gets its data back.'
                       x-kubernetes-int-or-string: true
                     log:
                       description: A second PVC for each member, for its WAL. Adding or removing it restarts the members one at a
@@ -12995,7 +13220,8 @@ spec:
                   description: Runs PgBouncer behind the Service <name>-pooler. In transaction mode, it holds queries during a
                     switchover.
                 tls:
-                  description: Enables TLS between members and for clients. Certificates are issued and renewed automatically.
+                  description: TLS between members and for clients. Certificates are issued and renewed automatically. A new
+                    cluster gets it, unless allowUnencrypted is true.
                   type: object
                   properties:
                     issuerRef:
@@ -13031,7 +13257,8 @@ spec:
                         maxLength: 253
                         pattern: ^(\*\.)?([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?\.)*[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
                     allowPlaintext:
-                      description: Also accepts clients without TLS. The binding Secrets still direct applications to TLS.
+                      description: Also accepts clients without TLS. The binding Secrets still direct applications to TLS. A
+                        database with one port for both serves only plaintext there.
                       type: boolean
                     clientGracePeriod:
                       description: 'When TLS is enabled on a running cluster: how long plaintext clients are still accepted after
@@ -13287,8 +13514,9 @@ spec:
                           maximum: 128
                           format: int32
                     recover:
+                      default: true
                       description: A new cluster starts from the newest backup of its kind, namespace and name at this destination.
-                        It starts empty only if there is none.
+                        It starts empty only if there is none. With false, it always starts empty.
                       type: boolean
                     drill:
                       description: Interval between restore tests. Each restores the latest backup into a temporary cluster, replays
@@ -13318,9 +13546,8 @@ spec:
                         required:
                           - query
                     continuous:
-                      default: false
                       description: Archives every write within seconds. This enables point-in-time recovery (PITR) with a Restore's
-                        "at".
+                        "at". On by default if backups are scheduled, and go to a bucket.
                       type: boolean
                     type:
                       description: 'Backup type, if the database has several. Its page names the default. A physical backup copies
@@ -13828,17 +14055,26 @@ spec:
                       additionalProperties:
                         type: string
                 networkPolicy:
-                  description: Creates a NetworkPolicy that restricts the peer and admin ports to the members and Quorate.
+                  description: The NetworkPolicy that restricts the peer and admin ports to the members and Quorate. A new
+                    cluster gets one, unless allowOpenPorts is true.
                   type: object
                   properties:
                     clients:
-                      description: Who may reach the client port, as "from" in a NetworkPolicy. If unset, anyone may. An empty list
-                        admits no client.
+                      description: Who may reach the client port, as "from" in a NetworkPolicy. If unset, defaultClients decides. An
+                        empty list admits no client.
                       type: array
                       items:
                         type: object
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
+                    defaultClients:
+                      description: "Without clients: who may reach the client port and the sidecars' ports. While another
+                        NetworkPolicy selects the members, only that one admits clients. If unset, anyone may
+                        reach the client port."
+                      type: string
+                      enum:
+                        - Anyone
+                        - Namespace
                     istioAmbient:
                       description: Admits the clients to the tunnel of Istio's ambient mode, and its kubelet probes. The tunnel
                         reaches every port, so add an AuthorizationPolicy.
@@ -13916,7 +14152,8 @@ spec:
                     - AllowDowntime
                 durability:
                   description: With "strict", a write is acknowledged only once it is synced on more than one member, as far as
-                    the database can. The condition Durable reports the result.
+                    the database can. A new cluster gets "strict" if its database does not sync by itself.
+                    "default" is the same as allowWriteLoss.
                   type: string
                   enum:
                     - default
@@ -13953,6 +14190,22 @@ spec:
                       type: string
                   required:
                     - windows
+                allowUnencrypted:
+                  description: "Members and clients use no TLS: whoever sees the traffic can read the data."
+                  type: boolean
+                allowWriteLoss:
+                  description: A write is acknowledged before it is synced on more than one member. A power loss or a lost
+                    volume can lose it.
+                  type: boolean
+                allowOpenPorts:
+                  description: "Quorate creates no NetworkPolicy: any pod reaches the peer and admin ports."
+                  type: boolean
+                allowUnencryptedBackups:
+                  description: "Backups go to the bucket without backup.encryption: whoever reads the bucket reads the data."
+                  type: boolean
+                allowUnencryptedSource:
+                  description: Connects to a source outside Kubernetes without TLS, and so without verifying it.
+                  type: boolean
             status:
               type: object
               properties:
@@ -14157,6 +14410,11 @@ spec:
                     required:
                       - reason
                       - class
+                risks:
+                  description: The unsafe choices of the spec, and a missing backup. The condition Protected names their fields.
+                  type: array
+                  items:
+                    type: string
                 topology:
                   description: Role, replication state and volume use of each member.
                   type: array
@@ -14631,7 +14889,6 @@ spec:
               type: object
               properties:
                 version:
-                  default: 8.2.11
                   description: Redis version, e.g. "8.2.11".
                   type: string
                   pattern: ^[0-9]+\.[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$
@@ -14708,8 +14965,9 @@ spec:
                       type: string
                       minLength: 1
                     keepAfterDelete:
-                      description: How long PVCs are retained after the cluster is deleted, e.g. "12h". Defaults to one day. 0
-                        deletes them immediately. A cluster recreated within that time gets its data back.
+                      description: 'How long PVCs are retained after the cluster is deleted, e.g. "12h". Defaults to "forever":
+                        until you delete them. 0 deletes them immediately. A cluster recreated within that
+                        time gets its data back.'
                       x-kubernetes-int-or-string: true
                 persistence:
                   description: "With false, it is a cache: the members have no PVC and no AOF, and keys that no member has in
@@ -14833,7 +15091,8 @@ spec:
                       - access
                   description: ACL users in addition to "default". Requires spec.password.
                 tls:
-                  description: Enables TLS between members and for clients. Certificates are issued and renewed automatically.
+                  description: TLS between members and for clients. Certificates are issued and renewed automatically. A new
+                    cluster gets it, unless allowUnencrypted is true.
                   type: object
                   properties:
                     issuerRef:
@@ -14869,7 +15128,8 @@ spec:
                         maxLength: 253
                         pattern: ^(\*\.)?([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?\.)*[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
                     allowPlaintext:
-                      description: Also accepts clients without TLS. The binding Secrets still direct applications to TLS.
+                      description: Also accepts clients without TLS. The binding Secrets still direct applications to TLS. A
+                        database with one port for both serves only plaintext there.
                       type: boolean
                     clientGracePeriod:
                       description: 'When TLS is enabled on a running cluster: how long plaintext clients are still accepted after
@@ -15118,8 +15378,9 @@ spec:
                           maximum: 128
                           format: int32
                     recover:
+                      default: true
                       description: A new cluster starts from the newest backup of its kind, namespace and name at this destination.
-                        It starts empty only if there is none.
+                        It starts empty only if there is none. With false, it always starts empty.
                       type: boolean
                     drill:
                       description: Interval between restore tests. Each restores the latest backup into a temporary cluster, replays
@@ -15499,17 +15760,26 @@ spec:
                       additionalProperties:
                         type: string
                 networkPolicy:
-                  description: Creates a NetworkPolicy that restricts the peer and admin ports to the members and Quorate.
+                  description: The NetworkPolicy that restricts the peer and admin ports to the members and Quorate. A new
+                    cluster gets one, unless allowOpenPorts is true.
                   type: object
                   properties:
                     clients:
-                      description: Who may reach the client port, as "from" in a NetworkPolicy. If unset, anyone may. An empty list
-                        admits no client.
+                      description: Who may reach the client port, as "from" in a NetworkPolicy. If unset, defaultClients decides. An
+                        empty list admits no client.
                       type: array
                       items:
                         type: object
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
+                    defaultClients:
+                      description: "Without clients: who may reach the client port and the sidecars' ports. While another
+                        NetworkPolicy selects the members, only that one admits clients. If unset, anyone may
+                        reach the client port."
+                      type: string
+                      enum:
+                        - Anyone
+                        - Namespace
                     istioAmbient:
                       description: Admits the clients to the tunnel of Istio's ambient mode, and its kubelet probes. The tunnel
                         reaches every port, so add an AuthorizationPolicy.
@@ -15564,7 +15834,8 @@ spec:
                     - AllowDowntime
                 durability:
                   description: With "strict", a write is acknowledged only once it is synced on more than one member, as far as
-                    the database can. The condition Durable reports the result.
+                    the database can. A new cluster gets "strict" if its database does not sync by itself.
+                    "default" is the same as allowWriteLoss.
                   type: string
                   enum:
                     - default
@@ -15601,6 +15872,25 @@ spec:
                       type: string
                   required:
                     - windows
+                allowUnauthenticated:
+                  description: "Clients need no login: whoever reaches the client port can read and delete all data."
+                  type: boolean
+                allowUnencrypted:
+                  description: "Members and clients use no TLS: whoever sees the traffic can read the data."
+                  type: boolean
+                allowWriteLoss:
+                  description: A write is acknowledged before it is synced on more than one member. A power loss or a lost
+                    volume can lose it.
+                  type: boolean
+                allowOpenPorts:
+                  description: "Quorate creates no NetworkPolicy: any pod reaches the peer and admin ports."
+                  type: boolean
+                allowUnencryptedBackups:
+                  description: "Backups go to the bucket without backup.encryption: whoever reads the bucket reads the data."
+                  type: boolean
+                allowUnencryptedSource:
+                  description: Connects to a source outside Kubernetes without TLS, and so without verifying it.
+                  type: boolean
             status:
               type: object
               properties:
@@ -15805,6 +16095,11 @@ spec:
                     required:
                       - reason
                       - class
+                risks:
+                  description: The unsafe choices of the spec, and a missing backup. The condition Protected names their fields.
+                  type: array
+                  items:
+                    type: string
                 topology:
                   description: Role, replication state and volume use of each member.
                   type: array
@@ -17630,7 +17925,6 @@ spec:
               type: object
               properties:
                 version:
-                  default: 3.9.6
                   description: ZooKeeper version, e.g. "3.9.6".
                   type: string
                   pattern: ^[0-9]+\.[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$
@@ -17667,8 +17961,9 @@ spec:
                       type: string
                       minLength: 1
                     keepAfterDelete:
-                      description: How long PVCs are retained after the cluster is deleted, e.g. "12h". Defaults to one day. 0
-                        deletes them immediately. A cluster recreated within that time gets its data back.
+                      description: 'How long PVCs are retained after the cluster is deleted, e.g. "12h". Defaults to "forever":
+                        until you delete them. 0 deletes them immediately. A cluster recreated within that
+                        time gets its data back.'
                       x-kubernetes-int-or-string: true
                     log:
                       description: A second PVC for each member, for its transaction log. Adding or removing it restarts the members
@@ -17705,7 +18000,8 @@ spec:
                       type: string
                       minLength: 1
                 tls:
-                  description: Enables TLS between members and for clients. Certificates are issued and renewed automatically.
+                  description: TLS between members and for clients. Certificates are issued and renewed automatically. A new
+                    cluster gets it, unless allowUnencrypted is true.
                   type: object
                   properties:
                     issuerRef:
@@ -17741,7 +18037,8 @@ spec:
                         maxLength: 253
                         pattern: ^(\*\.)?([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?\.)*[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
                     allowPlaintext:
-                      description: Also accepts clients without TLS. The binding Secrets still direct applications to TLS.
+                      description: Also accepts clients without TLS. The binding Secrets still direct applications to TLS. A
+                        database with one port for both serves only plaintext there.
                       type: boolean
                     clientGracePeriod:
                       description: 'When TLS is enabled on a running cluster: how long plaintext clients are still accepted after
@@ -17990,8 +18287,9 @@ spec:
                           maximum: 128
                           format: int32
                     recover:
+                      default: true
                       description: A new cluster starts from the newest backup of its kind, namespace and name at this destination.
-                        It starts empty only if there is none.
+                        It starts empty only if there is none. With false, it always starts empty.
                       type: boolean
                     drill:
                       description: Interval between restore tests. Each restores the latest backup into a temporary cluster, replays
@@ -18291,17 +18589,26 @@ spec:
                       additionalProperties:
                         type: string
                 networkPolicy:
-                  description: Creates a NetworkPolicy that restricts the peer and admin ports to the members and Quorate.
+                  description: The NetworkPolicy that restricts the peer and admin ports to the members and Quorate. A new
+                    cluster gets one, unless allowOpenPorts is true.
                   type: object
                   properties:
                     clients:
-                      description: Who may reach the client port, as "from" in a NetworkPolicy. If unset, anyone may. An empty list
-                        admits no client.
+                      description: Who may reach the client port, as "from" in a NetworkPolicy. If unset, defaultClients decides. An
+                        empty list admits no client.
                       type: array
                       items:
                         type: object
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
+                    defaultClients:
+                      description: "Without clients: who may reach the client port and the sidecars' ports. While another
+                        NetworkPolicy selects the members, only that one admits clients. If unset, anyone may
+                        reach the client port."
+                      type: string
+                      enum:
+                        - Anyone
+                        - Namespace
                     istioAmbient:
                       description: Admits the clients to the tunnel of Istio's ambient mode, and its kubelet probes. The tunnel
                         reaches every port, so add an AuthorizationPolicy.
@@ -18379,7 +18686,8 @@ spec:
                     - AllowDowntime
                 durability:
                   description: With "strict", a write is acknowledged only once it is synced on more than one member, as far as
-                    the database can. The condition Durable reports the result.
+                    the database can. A new cluster gets "strict" if its database does not sync by itself.
+                    "default" is the same as allowWriteLoss.
                   type: string
                   enum:
                     - default
@@ -18416,6 +18724,21 @@ spec:
                       type: string
                   required:
                     - windows
+                allowUnauthenticated:
+                  description: "Clients need no login: whoever reaches the client port can read and delete all data."
+                  type: boolean
+                allowUnencrypted:
+                  description: "Members and clients use no TLS: whoever sees the traffic can read the data."
+                  type: boolean
+                allowOpenPorts:
+                  description: "Quorate creates no NetworkPolicy: any pod reaches the peer and admin ports."
+                  type: boolean
+                allowUnencryptedBackups:
+                  description: "Backups go to the bucket without backup.encryption: whoever reads the bucket reads the data."
+                  type: boolean
+                allowUnencryptedSource:
+                  description: Connects to a source outside Kubernetes without TLS, and so without verifying it.
+                  type: boolean
             status:
               type: object
               properties:
@@ -18620,6 +18943,11 @@ spec:
                     required:
                       - reason
                       - class
+                risks:
+                  description: The unsafe choices of the spec, and a missing backup. The condition Protected names their fields.
+                  type: array
+                  items:
+                    type: string
                 topology:
                   description: Role, replication state and volume use of each member.
                   type: array

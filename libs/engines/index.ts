@@ -1,4 +1,5 @@
 import { backupEngine } from '../controllers/backup/engine.ts';
+import { withDefaults } from '../controllers/defaults/engine.ts';
 import { presetEngine, withPresets } from '../controllers/preset/engine.ts';
 import { restoreEngine } from '../controllers/restore/engine.ts';
 import { withPartialRestores } from '../controllers/restore/partial/engine.ts';
@@ -15,11 +16,11 @@ import { withTenantResources } from './tenant-resources.ts';
 export const databases: Engine[] = await Promise.all(
   engineNames.map(async (name) => {
     const { engine } = (await import(`./${name}/index.ts`)) as { engine: Engine };
-    return withTenantResources(withPresets(engine));
+    return withTenantResources(withPresets(withDefaults(engine)));
   }),
 );
 
-databases.push(...(await outsideEngines(process.env['QUORATE_ENGINES'])).map(withPresets));
+databases.push(...(await outsideEngines(process.env['QUORATE_ENGINES'])).map(withDefaults).map(withPresets));
 
 /** Everything that is reconciled: the databases and the controllers. */
 export const engines: Engine[] = [

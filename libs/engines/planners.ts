@@ -1,4 +1,5 @@
 import { planner as backup } from '../controllers/backup/planner.ts';
+import { afterDefaults } from '../controllers/defaults/plan.ts';
 import { afterPreset, planner as preset } from '../controllers/preset/plan.ts';
 import { planner as restore } from '../controllers/restore/planner.ts';
 import { planner as staging } from '../controllers/staging/plan.ts';
@@ -26,7 +27,7 @@ const planners: Planner[] = [
   ...(await Promise.all(
     engineNames.map(async (name) => {
       const { planner } = (await import(`./${name}/planner.ts`)) as { planner: Planner };
-      return afterPreset(planner);
+      return afterPreset(afterDefaults(planner));
     }),
   )),
 ];

@@ -36,8 +36,10 @@ export function crdOf(definition: ResourceDefinition): KubeObject {
   };
 }
 
-function rootSchemaOf({ description, spec, maxSpecBytes, status }: ResourceDefinition): object {
+function rootSchemaOf(definition: ResourceDefinition): object {
+  const { description, spec, maxSpecBytes, status, filledByQuorate = [] } = definition;
   const specSchema = structuralSchemaOf(spec);
+  for (const field of filledByQuorate) delete specSchema.properties?.[field]?.default;
   return {
     description,
     type: 'object',

@@ -31,6 +31,8 @@ export interface ResourceDefinition {
   spec: z.ZodType;
   /** The longest spec that is served, as JSON. The CRD then refuses every text, list and map that cannot be part of one. */
   maxSpecBytes?: number;
+  /** Fields of the spec whose default the CRD leaves out, because it depends on the cluster. */
+  filledByQuorate?: string[];
   status: z.ZodType;
   printerColumns: PrinterColumn[];
   scale?: ScalePaths;

@@ -95,7 +95,9 @@ export function createMemoryKube({
     async list(type, options = {}) {
       const wanted = Object.entries(options.labels ?? {});
       const items = within(type, options.namespace).filter(({ metadata: { labels = {} } }) =>
-        wanted.every(([label, value]) => (value === true ? label in labels : labels[label] === value)),
+        wanted.every(
+          ([label, value]) => value === (typeof value === 'string' ? labels[label] : label in labels),
+        ),
       );
       const fields = Object.entries(options.fields ?? {});
       const chosen = items.filter((item) =>

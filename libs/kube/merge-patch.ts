@@ -1,3 +1,5 @@
+import { isDeepStrictEqual } from 'node:util';
+
 type Fields = Record<string, unknown>;
 
 export const isFields = (value: unknown): value is Fields =>
@@ -12,4 +14,17 @@ export function mergePatch(target: unknown, patch: unknown, keepNulls = false): 
     else result[field] = mergePatch(result[field], value, keepNulls);
   }
   return result;
+}
+
+/** The merge patch that turns one object into another. Neither may hold a `null`. Pure. */
+export function patchBetween(before: Fields, after: Fields): Fields {
+  const changed = Object.keys({ ...before, ...after }).filter(
+    (field) => !isDeepStrictEqual(before[field], after[field]),
+  );
+  return Object.fromEntries(
+    changed.map((field) => {
+      const [from, to = null] = [before[field], after[field]];
+      return [field, isFields(from) && isFields(to) ? patchBetween(from, to) : to];
+    }),
+  );
 }

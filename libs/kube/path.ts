@@ -21,13 +21,15 @@ export function pathOf(
  */
 export const isPossibleName = (name: string): boolean => name.length <= 253 && !/^\.{0,2}$|[/%]/.test(name);
 
-/** A label selector. `true` matches any value. */
-export type Labels = Record<string, string | true>;
+/** A label selector. `true` matches any value, and `false` an object without the label. */
+export type Labels = Record<string, string | boolean>;
 
 /** `a=1,b`: the objects that carry all these labels. Sorted, so that equal selectors read the same. */
 export function selectorOf(labels: Labels): string {
   return Object.entries(labels)
-    .map(([label, value]) => (value === true ? label : `${label}=${value}`))
+    .map(([label, value]) =>
+      typeof value === 'string' ? `${label}=${value}` : `${value ? '' : '!'}${label}`,
+    )
     .sort()
     .join(',');
 }

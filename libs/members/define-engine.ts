@@ -158,7 +158,6 @@ function assemble<Spec, MemberStatus, Open, All extends Facts<MemberStatus>>(
 
   return {
     ...planner,
-    ...(rules.authField !== undefined && { authField: rules.authField }),
     ...(rules.switchesOver && { switchesOver: true }),
     ...(copying && { copying }),
     ...(example && { example }),

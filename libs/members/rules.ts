@@ -220,7 +220,7 @@ export interface Template {
   maxSize?: string | undefined;
   /** Each member's PVCs besides `claim`, see volumes/. Name their field in `podFields`. */
   volumes?: ExtraVolume[] | undefined;
-  /** PVC retention after the cluster is deleted, e.g. "12h". Defaults to one day. */
+  /** PVC retention after the cluster is deleted, e.g. "12h". Defaults to "forever". */
   keepAfterDelete?: string | undefined;
   /** How long to wait for a member on a NotReady node, e.g. "1h" or "never". See departure/replace.ts. */
   replaceAfter?: string | undefined;

@@ -183,6 +183,13 @@ export const sharedConditions = {
     meaning:
       'Acknowledged writes are synced on more than one member. Otherwise the message says what can be lost.',
   },
+  Protected: {
+    good: 'True',
+    severity: 'notice',
+    titles: { True: 'Has every protection', False: 'Accepts risks' },
+    meaning:
+      'The spec gives up no protection, and schedules backups. Otherwise the message names each risk and its field.',
+  },
   MaintenancePending: {
     good: 'False',
     severity: 'notice',

@@ -5,9 +5,11 @@ import type { Kube, ReadableKube } from '../kube/kube.ts';
 import { type KubeObject, labels, type ResourceType } from '../kube/object.ts';
 import type { BackupDriver } from './backup.ts';
 import type { Blocked } from './blocked.ts';
+import type { Completion } from './completion.ts';
 import type { Example } from './example.ts';
 import type { Vitals } from './health.ts';
 import type { Behind } from './lag.ts';
+import type { Protection } from './protection.ts';
 import type { Sampling } from './sampling.ts';
 import type { Shell } from './shell.ts';
 import type { StepDeclarations } from './step.ts';
@@ -39,7 +41,7 @@ export interface Engine<Spec = unknown, Facts = unknown> {
   name: string;
   /** Increment it when `plan` decides differently for the same facts. Replay reports it. */
   version: number;
-  resource: ResourceDefinition & { spec: z.ZodType<Spec> };
+  resource: ResourceDefinition & { spec: z.ZodType<Spec>; protections?: readonly Protection[] };
   /** The object kinds that it creates. The watcher selects them by Quorate's labels. */
   owned: ResourceType[];
   /** The kinds of other engines whose resources its steps create. */
@@ -49,6 +51,8 @@ export interface Engine<Spec = unknown, Facts = unknown> {
    * whose `observe` lists them. A step writes their status, because the observer would do so without the cluster's lock.
    */
   related?: Related[];
+  /** Fills in what the spec leaves out, before anything else reads it. `undefined` if nothing is missing. */
+  complete?(context: ObserveContext): Promise<Completion | undefined>;
   observe(context: ObserveContext): Promise<Facts>;
   /** Spec fields with commands that `observe` runs in pods. Edited commands never run before the edit is applied. */
   commandFields?: string[];
@@ -86,8 +90,6 @@ export interface Engine<Spec = unknown, Facts = unknown> {
   declaredSteps?: StepDeclarations;
   /** Without it, the engine has no backups. */
   copying?: BackupDriver;
-  /** The spec field that makes clients authenticate, if that is optional. */
-  authField?: string;
   /** For `quorate shell`. Without it, that runs `sh` in a member. */
   shell?: Shell;
   /** Users can choose its primary, with `quorate switchover`. */

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import type { ClusterKey } from '../kube/key.ts';
 import type { Kube } from '../kube/kube.ts';
 import { type KubeObject, labels } from '../kube/object.ts';
+import { protectionsAnnotation } from './protection.ts';
 
 /** The labels and annotations that every object of a resource gets when it is created. */
 
@@ -68,7 +69,11 @@ export function withMetadata<Object extends KubeObject>(
 export function withInheritedMetadata(kube: Kube, key: ClusterKey, resource: KubeObject | undefined): Kube {
   const { inheritedMetadata: asked } = (resource?.['spec'] ?? {}) as { inheritedMetadata?: unknown };
   const inherited = inheritedMetadata.safeParse(asked).data;
-  const complete = (object: KubeObject): KubeObject => {
+  const protections = resource?.metadata.annotations?.[protectionsAnnotation];
+  const complete = (given: KubeObject): KubeObject => {
+    const isMembers = given.metadata.labels?.[labels.member] !== undefined;
+    const copy = protections && isMembers ? { annotations: { [protectionsAnnotation]: protections } } : {};
+    const object = withMetadata(given, copy);
     const recommended = recommendedLabels(key, object);
     const labelled = withMetadata(object, inherited);
     return Object.keys(recommended).length > 0 ? withMetadata(labelled, { labels: recommended }) : labelled;

@@ -25,6 +25,9 @@ export const sharedReasons = {
     LoginRequired: 'Clients must authenticate.',
     NoPassword: 'Any pod can read and delete all data.',
     PasswordPending: 'The spec has a password that some members may not require yet.',
+    RisksAccepted:
+      'The spec gives up a protection, or schedules no backup. `quorate secure` prints the edit.',
+    SafeSpec: 'The spec gives up no protection, and schedules backups.',
   },
   'Commands and maintenance windows': {
     AnnotationInvalid:

@@ -108,7 +108,16 @@ async function attemptReconcile(options: ReconcileOptions, acceptancesLeft: numb
       const acted = await act(handing, plan.steps, { key, kube, signal }, now, []);
       return { ...decision, steps: acted.records, ...(acted.error && { error: acted.error }) };
     }
-    const stored = read && currentObject(read);
+    let stored = read && currentObject(read);
+    const completion = await engine.complete?.({ key, kube, resource: stored, signal });
+    if (completion) {
+      checkHeld(signal);
+      const written = await completion.store({ key, kube, signal });
+      if (written === 'moved' && acceptancesLeft > 0)
+        return await attemptReconcile(options, acceptancesLeft - 1);
+      stored = written === 'moved' ? completion.resource : written;
+      decision.resource = identify(stored);
+    }
     const planFor = async (resource: KubeObject | undefined) => {
       const facts = await runObserve(engine, { key, kube, resource, signal });
       // They are plain JSON already.

@@ -37,7 +37,7 @@ import { chooseDrillTime, compareWithSource, readRestored } from './comparisons.
 import { accessFor, jobAs, placeOf, sourceAccess, storeOf } from './environment.ts';
 import { fetchBackup } from './fetch.ts';
 import { fill } from './fill.ts';
-import { findNewest } from './find.ts';
+import { findForRecovery } from './find.ts';
 import { followArchive } from './follow-archive.ts';
 import { leaveFormerPrimaries } from './former-primary.ts';
 import { awaitIsolation } from './isolate.ts';
@@ -157,7 +157,7 @@ const shareWithGroup = (): number => process.umask(0o002);
 async function find(signal: AbortSignal): Promise<object> {
   const job = jobAs(findJob);
   const isSpread = job.engine !== undefined && !(await backupDriverOf(job.engine)).isUnpacked;
-  return findNewest({ ...job, ...(isSpread && { isSpread }) }, await storeOf(job), signal);
+  return findForRecovery({ ...job, ...(isSpread && { isSpread }) }, await storeOf(job), signal);
 }
 
 async function loadDatabases(signal: AbortSignal): Promise<typeof whole> {

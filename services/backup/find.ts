@@ -1,4 +1,5 @@
 import { dirname } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { isError, QuorateError } from '../../libs/errors/catalogue.ts';
 import type { FindJob, Found, RestorePoint, VerifyJob } from '../../libs/members/backup/job.ts';
 import type { Manifest } from '../../libs/members/backup/manifest.ts';
@@ -59,6 +60,23 @@ export async function findNewest(job: Finding, store: Store, signal: AbortSignal
   const older = point.snapshots && (await newestUsable(archive, withoutSnapshots, replays));
   const fallback = older ? await fallbackOf(job, archive, older, endMs) : undefined;
   return { ...point, ...(fallback && { fallback }) };
+}
+
+/** An archive that ends longer ago than this is not watched. */
+const recentMs = 120_000;
+
+/** As `findNewest`. If the archive has grown lately, it looks again after `pause`, to see whether the archive's cluster still runs. */
+export async function findForRecovery(
+  job: Finding,
+  store: Store,
+  signal: AbortSignal,
+  pause: () => Promise<unknown> = () => sleep(15_000, undefined, { signal }),
+): Promise<Found> {
+  const first = await findNewest(job, store, signal);
+  if (first.at === undefined || Date.now() - Date.parse(first.at) > recentMs) return first;
+  await pause();
+  const second = await findNewest(job, store, signal);
+  return second.at === first.at ? second : { ...second, isGrowing: true };
 }
 
 /** No archive continues a dump. So an older backup is better if its archive reaches further, and a standby needs one. */

@@ -35,7 +35,7 @@ export async function restoreNeeds(
   manifest: Manifest,
   archiveBytes = 0,
 ): Promise<RestoreNeeds> {
-  const had = manifest.had && { had: manifest.had };
+  const had = { version: manifest.version, ...(manifest.had && { had: manifest.had }) };
   if (manifest.format !== 3) {
     const bytes = bytesOfFiles(manifest.parts, isSpread === true);
     return { ...had, volumes: { [dataVolume]: { bytes, archiveBytes } } };

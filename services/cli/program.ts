@@ -23,6 +23,7 @@ import { addReplace } from './commands/replace.ts';
 import { addReplay } from './commands/replay.ts';
 import { addReport } from './commands/report.ts';
 import { addRestore } from './commands/restore.ts';
+import { addSecure } from './commands/secure.ts';
 import { addShell } from './commands/shell.ts';
 import { addStatus } from './commands/status.ts';
 import { addUi } from './commands/ui.ts';
@@ -60,6 +61,7 @@ export function createProgram(isPlugin = false): Command {
   addApply(program);
   addUpgrade(program);
   addDaily(program);
+  addSecure(program);
   addAdopt(program);
   addConvert(program);
   addPromote(program);

@@ -23,6 +23,7 @@ const mayImport: Record<string, string[]> = {
   ],
   'libs/controllers': [
     'libs/errors',
+    'libs/compat',
     'libs/reconciler',
     'libs/members',
     'libs/kube',

@@ -10,6 +10,7 @@ import { allServers } from './bench/sandbox.ts';
 import { type Place, startPlace } from './bench/start.ts';
 import { checkCanary } from './canary.ts';
 import { clusterKinds } from './kinds.ts';
+import { withOptInProtections } from './opt-in.ts';
 import { type Watched, watch } from './watched.ts';
 
 /** A running Quorate, a namespace for one test file, and kubectl. */
@@ -79,12 +80,13 @@ export const untilServed = ({ kubectl }: Pick<Place, 'kubectl'>) =>
 /** A stage in a namespace that Quorate already manages. */
 export function stageAt(place: Place): Stage {
   const { kubectl, end, ...rest } = place;
+  const isOfRelease = place.bench.kubernetes === 'real' && place.bench.fromRelease !== undefined;
   return {
     ...rest,
     kubeconfigPath: kubectl.kubeconfigPath,
     kubectl: kubectl.run,
     feed: kubectl.feed,
-    apply: (manifest) => kubectl.feed('apply', manifest),
+    apply: (manifest) => kubectl.feed('apply', isOfRelease ? manifest : withOptInProtections(manifest)),
     get: kubectl.get,
     list: (kind, selector) => kubectl.list(kind, ...(selector === undefined ? [] : ['-l', selector])),
     async refused(manifest) {

@@ -133,7 +133,7 @@ describe('etcd certificates', { concurrency: 2 }, () => {
     });
 
     phase('no certificate is requested once TLS is disabled: no write is lost', async () => {
-      await patch('accounts', { tls: null });
+      await patch('accounts', { tls: null, allowUnencrypted: true });
       await cluster.until('it is not', async () => !(await certManager.find('accounts-tls')), 480_000);
       await cluster.settled(3);
       assert.ok(!cluster.pods().some(speaksTls));

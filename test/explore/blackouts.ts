@@ -12,14 +12,12 @@ const cutAfter = (seconds: number): Step[] => [
 
 /** Every engine has the same steps, so that several can share each power cut. */
 export function blackoutsOf(name: string, seed: number): History {
-  const { versions, schema } = engineOf(name);
+  const { versions } = engineOf(name);
   const later = seed % 10;
   const settle: Step = { do: 'settle' };
-  // The older NATS of the test images cannot be strict.
-  const isStrict = schema.properties?.['durability'] && name !== 'nats';
   return {
     engine: name,
-    start: { ...versions.older, ...(isStrict && { durability: 'strict' }) },
+    start: versions.older,
     whileForming: cutAfter(8 + later),
     steps: [
       ...[{ do: 'edit', spec: versions.newer }, ...cutAfter(8 + later), settle],

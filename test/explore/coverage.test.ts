@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { fill } from '../../libs/controllers/defaults/complete.ts';
 import { engineOf as productOf } from '../../libs/engines/index.ts';
 import { engineNames as builtIn } from '../../libs/engines/names.ts';
 import { createProgram } from '../../services/cli/program.ts';
@@ -29,13 +30,13 @@ for (const engine of engines) {
   });
 
   test(`${engine.name}: its schema accepts the good edits`, () => {
-    const schema = productOf(engine.name)?.resource.spec ?? assert.fail();
+    const { spec: schema, protections = [] } = productOf(engine.name)?.resource ?? assert.fail();
     const refused = editsOf(engine)
       .filter(({ isBad }) => !isBad)
       .flatMap(
         ({ field, spec }) =>
           schema
-            .safeParse(merged(engine.spec, spec))
+            .safeParse(fill(protections, merged(engine.spec, spec), { off: [], filled: {} }, undefined).spec)
             .error?.issues.map(({ message }) => `${field}: ${message}`) ?? [],
       );
     assert.deepEqual(refused, []);

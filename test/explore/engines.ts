@@ -16,7 +16,7 @@ interface Traits {
   configMaps?: Record<string, Fields>;
   /** The settings that the driver reports as the spec spells them. */
   reported?: string[];
-  /** By docs/concepts/guarantees.md, it acknowledges a write before that is on disk. */
+  /** Without `durability: strict`, it acknowledges a write before that is on disk. */
   syncsLater?: true;
   /** It keeps its primary while that waits for its disk, so only Quorate could fail over. */
   ridesOutStalls?: true;
@@ -170,6 +170,19 @@ export interface Engine extends Traits {
 
 export const merged = (...specs: unknown[]): Fields =>
   specs.reduce((all, each) => mergePatch(all, each ?? {}), {}) as Fields;
+
+/** The patch that gives up TLS. Kafka's users need it. */
+export const withoutTls = (name: string): Fields => ({
+  tls: null,
+  allowUnencrypted: true,
+  ...(name === 'kafka' && withoutLogin(name)),
+});
+
+/** The patch that gives up the login, where that is optional. */
+export const withoutLogin = (name: string): Fields =>
+  ['etcd', 'redis', 'nats', 'zookeeper', 'kafka'].includes(name)
+    ? { password: null, allowUnauthenticated: true }
+    : {};
 
 const picked = (spec: object, ...fields: string[]): Fields =>
   Object.fromEntries(Object.entries(spec).filter(([field]) => fields.includes(field)));

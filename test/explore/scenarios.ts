@@ -1,5 +1,5 @@
 import type { Fields } from './checks/objects.ts';
-import { type Engine, engineOf, merged } from './engines.ts';
+import { type Engine, engineOf, merged, withoutLogin, withoutTls } from './engines.ts';
 import type { History } from './history.ts';
 import type { Step } from './step.ts';
 import { reachingCanaries } from './workloads/canaries.ts';
@@ -42,9 +42,9 @@ const slowToRestore = ['cassandra', 'kafka', 'mysql', 'mongodb', 'zookeeper'];
 
 /** A new JVM spends seconds on TLS handshakes, and each further member of Cassandra takes a minute to join. */
 const lighter: Record<string, Fields> = {
-  cassandra: { tls: null, members: 1 },
-  kafka: { tls: null, users: null },
-  zookeeper: { tls: null },
+  cassandra: { ...withoutTls('cassandra'), members: 1 },
+  kafka: withoutTls('kafka'),
+  zookeeper: withoutTls('zookeeper'),
 };
 
 const timedStart = (name: string): Fields => ({
@@ -111,6 +111,24 @@ function smoke(engine: Engine, mode: Fields): Omit<History, 'engine'> {
 export const scenarios: Record<string, Scenario> = {
   smoke: (engine, mode) => [smoke(engine, mode)],
 
+  /** G21. Of the examples, only those of etcd and MySQL say more than they must. Quorate cannot encrypt an App's traffic. */
+  defaults: ({ name }) => [
+    {
+      start: {
+        tls: null,
+        password: null,
+        ...(name === 'etcd' && { pod: { persistentVolumeClaimSpec: null } }),
+      },
+      steps: [
+        { do: 'probe-as-stranger' },
+        ...when(name !== 'app', { do: 'capture-traffic' }),
+        ...onLeader('delete-all-pods'),
+        ...[{ do: 'power-off-all' }, settle],
+        ...[{ do: 'recreate' }, settle],
+      ],
+    },
+  ],
+
   /** For the variants of the nodes. Members name each other by address when one leaves. */
   'scale-in'(engine, mode) {
     const { start, steps, ...rest } = smoke(engine, mode);
@@ -129,8 +147,7 @@ export const scenarios: Record<string, Scenario> = {
   lifecycle(engine, start) {
     const { name, versions, config } = engine;
     const { more, back } = sizesOf(engine, start);
-    // Kafka's users need TLS.
-    const users = (value: unknown): Fields => (name === 'kafka' ? { users: value } : {});
+    const waivers = Object.fromEntries(Object.keys(withoutTls(name)).map((field) => [field, null]));
     const steps = [
       change(more),
       ...onLeader('kill', { do: 'wait', seconds: 5 }),
@@ -140,13 +157,11 @@ export const scenarios: Record<string, Scenario> = {
         merged(versions.newer, { pod: { labels: { team: 'shop' } } }, config && { config: config.good[1] }),
       ),
       ...[{ do: 'backup' }, settle, restored(engine, start)],
-      ...when(switchesTls(engine), change({ tls: quickTls, ...users([]) })),
+      ...when(switchesTls(engine), change({ ...waivers, tls: quickTls })),
       ...onLeader('delete-all-pods'),
       ...[{ do: 'recreate' }, settle],
     ];
-    return [
-      { start: { ...versions.older, ...(switchesTls(engine) && { tls: null, ...users(null) }) }, steps },
-    ];
+    return [{ start: { ...versions.older, ...(switchesTls(engine) && withoutTls(name)) }, steps }];
   },
 
   daily: ({ name, switchesOver }) => [
@@ -246,17 +261,19 @@ export const scenarios: Record<string, Scenario> = {
   secrets(engine, mode) {
     const { name } = engine;
     const password = (secret: string): Fields =>
-      name === 'mysql' ? { rootPasswordSecret: { name: secret } } : { password: { secret } };
+      name === 'mysql'
+        ? { rootPasswordSecret: { name: secret } }
+        : { password: { secret }, allowUnauthenticated: null };
     const isOptional = ['etcd', 'nats', 'zookeeper', 'redis'].includes(name);
     const steps = [
       ...['own-password', 'other-password'].map((secret) => change(password(secret))),
       ...onLeader('delete-pvc'),
       ...[{ do: 'renew-secret', name: 'own-tls' }, { do: 'backup' }, settle, restored(engine, mode)],
       // Redis keeps its password.
-      ...when(isOptional && name !== 'redis', change({ password: null })),
-      ...when(switchesTls(engine), change({ tls: null })),
+      ...when(isOptional && name !== 'redis', change(withoutLogin(name))),
+      ...when(switchesTls(engine), change(withoutTls(name))),
     ];
-    const start = { tls: { secret: 'own-tls', ...quickTls }, ...(isOptional && { password: null }) };
+    const start = { tls: { secret: 'own-tls', ...quickTls }, ...withoutLogin(name) };
     return ['app', 'kafka'].includes(name) ? [] : [{ start, steps }];
   },
 

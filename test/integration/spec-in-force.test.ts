@@ -29,7 +29,7 @@ test('it changes nothing whether the spec names the class that the PVCs have', a
 for (const name of ['redis', oneShard, 'etcd', 'zookeeper', 'nats'] as const)
   test(`${name}: the status says whether a removed password is still required`, async () => {
     const cluster = await reconciled(name, { password: {} });
-    await cluster.edit({ password: null });
+    await cluster.edit({ password: null, allowUnauthenticated: true });
     await cluster.rest();
     assert.deepEqual(
       ['Open', 'SpecApplied'].map(cluster.condition),

@@ -47,5 +47,15 @@ export function onNode(verb: string, ...nodes: string[]): Promise<string> {
 /** Runs the command that follows it in the namespaces of a node. */
 export const launcherOn = (node: string): string[] => [pathOf('node.sh'), 'run', numberOf(node)];
 
+/** Runs the command that follows it in the network namespace of a pod. `undefined` if the pod does not run yet. */
+export async function launcherInPod(node: string, hostname: string, ip = ''): Promise<string[] | undefined> {
+  // After a boot, the status has the old IP for a while. The host name tells the pod for sure, unless another namespace has it too.
+  const isIt = `[ "$(nsenter -t $pid -u hostname)" = "$0" ] && nsenter -t $pid -n ip -o address | grep -qF " $1"`;
+  const find = `for pid in $(pgrep -x pause); do ! { ${isIt}; } || exec echo $pid; done`;
+  const [program = '', ...args] = launcherOn(node);
+  const pid = await execute(program, ...args, 'sh', '-c', find, hostname, ip && `${ip}/`);
+  return pid ? [program, ...args, 'nsenter', '-t', pid, '-n'] : undefined;
+}
+
 export const variableOf = (name: string): Promise<string> =>
   execute('bash', '-c', `. "$0" && echo "$${name}"`, pathOf('env.sh'));

@@ -22,7 +22,6 @@ spec:
     resources:
       requests: { cpu: 500m, memory: 4Gi }
       limits: { memory: 4Gi }                # The heap gets half.
-  # durability: strict                       # Slower, but loses no write if all nodes lose power.
   tls: {}                                    # From a CA of its own. Or set issuerRef.
   networkPolicy:
     clients: [{ podSelector: {} }]           # Only pods of this namespace may connect.

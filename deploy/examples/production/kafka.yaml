@@ -21,7 +21,6 @@ spec:
   config: { log.retention.hours: 168 }
   topics:
     - { name: orders, partitions: 12, replicationFactor: 3 }
-  # durability: strict                       # Slower, but loses no write if all nodes lose power.
   users: []                                  # Clients must log in. "app" is in the Secret messages-app.
   tls: {}                                    # From a CA of its own. Or set issuerRef.
   networkPolicy:

@@ -18,7 +18,6 @@ spec:
     resources:
       requests: { cpu: 250m, memory: 2Gi }
       limits: { memory: 2Gi }                # GOMEMLIMIT follows it.
-  durability: strict                         # Slower, but loses no write if all nodes lose power.
   password: {}                               # Generated, and published in the Secret events-app.
   tls: {}                                    # From a CA of its own. Or set issuerRef.
   networkPolicy:

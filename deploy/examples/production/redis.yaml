@@ -19,7 +19,6 @@ spec:
     resources:
       requests: { cpu: 250m, memory: 2Gi }
       limits: { memory: 2Gi }                # maxmemory follows it.
-  # durability: strict                       # Slower, but loses no write if all nodes lose power.
   password: {}                               # Generated, and published in the Secret sessions-app.
   tls: {}                                    # From a CA of its own. Or set issuerRef.
   networkPolicy:

@@ -45,6 +45,14 @@ export async function observePreset(
   return { ...fact, hasClaims };
 }
 
+/** Whether the spec names a Preset whose values it does not have yet. */
+export function awaitsPreset(resource: KubeObject): boolean {
+  const name = valueAt(resource, ['spec', 'preset']);
+  return (
+    name !== undefined && name !== readAs(taken, resource.metadata.annotations?.[takenAnnotation] ?? '')?.name
+  );
+}
+
 /** The Preset's spec, or why no cluster of these kinds can use it. */
 export function readPreset(
   preset: KubeObject,

@@ -37,7 +37,8 @@ const unretained = (ofSource: object | undefined, own: unknown): object =>
 
 /** For `cluster.spec` of the Restore that recovers a scratch cluster. Only Quorate's pods can connect to it. `null` removes a field. */
 export function scratchSpec(source: SourceSpec, driver: Smallest): object {
-  const fields = { ...drillSpec(source, driver), tenants: undefined, networkPolicy: { clients: [] } };
+  const closed = { networkPolicy: { clients: [] }, allowOpenPorts: undefined };
+  const fields = { ...drillSpec(source, driver), tenants: undefined, ...closed };
   return Object.fromEntries(Object.entries(fields).map(([field, value]) => [field, value ?? null]));
 }
 

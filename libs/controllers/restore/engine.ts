@@ -30,6 +30,7 @@ import { patchAsRead } from '../../reconciler/patch.ts';
 import type { ActionTable } from '../../reconciler/step.ts';
 import { clusterFact, pullSecretsOf } from '../backup/observe.ts';
 import { annotateCluster } from '../backup/steps.ts';
+import { defaultsAnnotation, defaultsOf } from '../defaults/complete.ts';
 import type { RestoreActions } from './builder.ts';
 import { restoreStep } from './builder.ts';
 import { baseBackupOf, withHolders } from './choose-backup.ts';
@@ -162,6 +163,7 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
       apiVersion: apiVersionOf(type),
       kind,
       clusterSpec,
+      ...(cluster?.metadata.annotations?.[defaultsAnnotation] && { annotations: defaultsOf(cluster) }),
       smallest,
       ...(smallestRefuses && { smallestRefuses }),
       ...(notCopied && { notCopied }),

@@ -1,5 +1,5 @@
 import type { BackupPodFact } from '../../members/backup/facts.ts';
-import type { Origin } from '../../members/backup/origin.ts';
+import { clusterOfBackup, type Origin } from '../../members/backup/origin.ts';
 import { type RestoredVolume, restoredSizes, shortageOf } from '../../members/backup/restored-sizes.ts';
 import { withPartsOf } from '../../members/inert/parts.ts';
 import type { Plan } from '../../reconciler/contract.ts';
@@ -18,6 +18,7 @@ export function fittedOrigin(
   return {
     ...origin,
     ...(at && { at }),
+    ...clusterOfBackup(needs),
     ...(needs && volumes.length > 0 && { sizes: restoredSizes(volumes, needs) }),
     ...(wasInert && { inert: withPartsOf(origin.inert, wasInert) }),
   };

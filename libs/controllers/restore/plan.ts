@@ -62,6 +62,8 @@ export interface FoundSource {
   kind: string;
   /** The source cluster's spec, if it still exists. */
   clusterSpec: object | null;
+  /** Those of the source cluster that belong to its spec. */
+  annotations?: Record<string, string>;
   /** See `Copying`. */
   smallest: object;
   smallestRefuses?: string;
@@ -275,6 +277,7 @@ function created(spec: RestoreSpec, facts: Asked, source: FoundSource, nowMs: nu
         name,
         namespace,
         annotations: {
+          ...source.annotations,
           [originAnnotation]: formatOrigin(origin),
           ...(origin.inert && { [inertAnnotation]: origin.inert }),
         },

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { resourceTypeOf } from '../../kube/definition.ts';
 import { lastAnnotations, parseOutcome } from '../../members/backup/last-outcome.ts';
-import type { ClusterBackup } from '../../members/spec/backup.ts';
+import { type ClusterBackup, withArchive } from '../../members/spec/backup.ts';
 import { isFollowing } from '../../members/state/source.ts';
 import { parseState, stateAnnotation } from '../../members/state/stored.ts';
 import type { Engine, ObserveContext } from '../../reconciler/contract.ts';
@@ -27,7 +27,11 @@ export async function fromCluster(
   if (version && running && database.copying?.canRestore?.(version, running) === false)
     return { clusterSpec: { ...clusterSpec, version: running.replace(/^[\d.]+/, version) } };
   const isArchived =
-    backup?.continuous && isDeepStrictEqual(backup.to, origin.to) && of && origin.folder.includes(of.uid);
+    database.copying?.log &&
+    withArchive(backup)?.continuous &&
+    isDeepStrictEqual(backup?.to, origin.to) &&
+    of &&
+    origin.folder.includes(of.uid);
   if (!drilled || !isArchived) return {};
   const { kube, key, signal } = context;
   const cluster = await kube.get(resourceTypeOf(database.resource), key.namespace, of.name, signal);

@@ -42,6 +42,7 @@ export const scratchSpec = (source: { tls?: object }): object => ({
   ...(source.tls && { tls: {} }),
   members: 1,
   networkPolicy: { clients: [] },
+  ...('allowOpenPorts' in source && { allowOpenPorts: null }),
 });
 
 /** Holds the masked backup, so that a refresh needs no write access to production's. */

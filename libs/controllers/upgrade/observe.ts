@@ -6,6 +6,7 @@ import { type KubeObject, refersTo } from '../../kube/object.ts';
 import { restoreType } from '../../members/backup/restore-resource.ts';
 import { readAs } from '../../members/state/annotation.ts';
 import { stateAnnotation } from '../../members/state/stored.ts';
+import { completed } from '../../reconciler/completion.ts';
 import type { Engine, ObserveContext } from '../../reconciler/contract.ts';
 import { decide } from '../../reconciler/decide.ts';
 import { forecast } from '../../reconciler/forecast.ts';
@@ -83,15 +84,16 @@ export async function observeUpgrade(
 /** The problems that reconciling this cluster would find. A current block is reported for every question. */
 async function ask(
   database: Engine,
-  resource: KubeObject,
+  stored: KubeObject,
   question: Question,
   context: ObserveContext,
 ): Promise<string | undefined> {
   const { kube, signal } = context;
-  const { namespace = '', name, generation = 0 } = resource.metadata;
-  const unfit = exceededLimit(resource['spec']);
+  const { namespace = '', name, generation = 0 } = stored.metadata;
+  const unfit = exceededLimit(stored['spec']);
   if (unfit !== undefined) return unfit;
   const key = { engine: database.name, namespace, name };
+  const resource = await completed(database, { key, kube, resource: stored, signal });
   const { facts, objects } = await observeForForecast(database, { key, kube, resource, signal }, true);
   const nowMs = Date.now();
   const { spec, plan } = decide(database, { spec: resource['spec'], deleting: false, facts, nowMs });

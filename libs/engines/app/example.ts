@@ -4,7 +4,7 @@ import type { Example } from '../../sdk/internal/plan.ts';
 /** The web servers of the StatefulSet in Kubernetes' documentation. */
 export const example: Example = {
   file: 'app.yaml',
-  required: { image: 'nginx:1.22.1', networkPolicy: {} },
+  required: { image: 'nginx:1.22.1', storage: { size: '10Gi', path: '/data' } },
   sizes: {
     storage: { size: '10Gi', path: '/data' },
     pod: { resources: { requests: { cpu: '100m', memory: '256Mi' }, limits: { memory: '256Mi' } } },

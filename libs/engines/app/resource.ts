@@ -6,6 +6,7 @@ import {
   pausedField as paused,
   podSpec,
   preset,
+  protections,
 } from '../../sdk/internal/plan.ts';
 import { probe } from './probes.ts';
 import { appStorage } from './storage.ts';
@@ -98,4 +99,9 @@ export const appResource = ownKind({
   plural: 'apps',
   description: 'An ordered set of pods with stable names and their own volumes, managed by Quorate.',
   spec: appSpec,
+  protections: [
+    protections.volumes,
+    // Quorate cannot give an unknown program a login.
+    { ...protections.closedPorts, defaultValue: () => ({ defaultClients: 'Namespace' }) },
+  ],
 });

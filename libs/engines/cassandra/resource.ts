@@ -15,6 +15,7 @@ import {
   pausedField as paused,
   podSpec,
   preset,
+  protections,
   replaceAfter,
   storage,
   tenantsAllowing,
@@ -123,4 +124,5 @@ export const cassandraResource = ownKind({
   plural: 'cassandras',
   description: 'A Cassandra cluster managed by Quorate.',
   spec: cassandraSpec,
+  protections: [protections.encryption, protections.syncedWrites],
 });

@@ -3,7 +3,7 @@ import { servers } from './local-programs.ts';
 
 export const example: Example = {
   file: 'etcd-quickstart.yaml',
-  required: { size: 3, password: {}, tls: {}, networkPolicy: {} },
+  required: { size: 3, password: {}, tls: {} },
   // The database may grow to 2 GiB, and etcd maps all of it.
   sizes: {
     pod: {

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import {
   backupWithoutQueries,
+  clusterSpec,
   compareVersions,
   configField,
   copiedSource,
@@ -23,10 +24,10 @@ import {
   tls,
   variables,
   wholeVersion,
-  withSharedFields,
 } from '../../sdk/internal/plan.ts';
 import { versions } from '../versions.ts';
 import { checkSettings, conflicts, isForcing } from './config.ts';
+import { etcdProtections } from './protections.ts';
 
 /**
  * The EtcdCluster resource: the API of the archived coreos etcd-operator (`etcd.database.coreos.com/v1beta2`),
@@ -41,7 +42,7 @@ const pod = podSpec(['app', 'etcd_'])
     persistentVolumeClaimSpec: passedOn
       .optional()
       .describe(
-        "Spec of each member's PVC. With it, a member keeps its data when its pod is lost. If unset, the member is lost with its pod.",
+        "Spec of each member's PVC. Defaults to 10Gi of the default StorageClass, unless spec.persistence is false.",
       ),
     busyboxImage: z
       .string()
@@ -146,8 +147,6 @@ export const etcdSpec = fields.superRefine((spec, context) => {
       ['password'],
       'needs etcd 3.4 or later: earlier versions also serve the v2 API, which it does not protect',
     );
-  if (made?.allowPlaintext)
-    problem(['tls', 'allowPlaintext'], "etcd's client port serves either TLS or plaintext: remove it");
   if (made && given?.static)
     problem(['TLS'], 'certificates are either issued (tls) or provided (TLS): remove one');
   const { member: { serverSecret } = {}, operatorSecret } = given?.static ?? {};
@@ -191,6 +190,7 @@ export const etcdStatus = observedStatus(conditionTypes).extend({
   placement,
   recovery: memberStatus.shape.recovery,
   operations,
+  risks: memberStatus.shape.risks,
   ...healthFields,
   failovers: failoversField,
   selector,
@@ -216,7 +216,7 @@ export const etcdResource = {
   singular: 'etcdcluster',
   shortNames: ['etcd'],
   description: 'An etcd cluster managed by Quorate.',
-  spec: withSharedFields(etcdSpec),
+  ...clusterSpec(etcdSpec, etcdProtections),
   status: etcdStatus,
   printerColumns: [
     { name: 'Size', type: 'integer', jsonPath: '.spec.size', description: 'Desired number of members.' },

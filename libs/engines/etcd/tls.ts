@@ -36,6 +36,8 @@ interface RequestedTls {
 /** The certificates that the spec asks for: one for all purposes with `spec.tls`, or the user's Secrets with `spec.TLS.static`. */
 export function requestedTls({ tls, TLS }: Pick<EtcdSpec, 'tls' | 'TLS'>, cluster: string): RequestedTls {
   const files = ownCertificate(cluster);
+  // The client port serves either TLS or plaintext.
+  if (tls?.allowPlaintext) return { members: files };
   if (tls) return { members: files, clients: { files, own: files, isChecked: false } };
   const { member: { peerSecret, serverSecret } = {}, operatorSecret } = TLS?.static ?? {};
   const named = (secret: string, name: string): CertificateFiles => ({

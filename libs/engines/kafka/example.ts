@@ -15,7 +15,7 @@ const inPod = (program: string, rest: string) =>
 export const example: Example = {
   file: 'kafka.yaml',
   servers,
-  required: { users: [], tls: {}, networkPolicy: {} },
+  required: { users: [], tls: {} },
   sizes: { pod: { resources: { requests: { cpu: '500m', memory: '2Gi' }, limits: { memory: '2Gi' } } } },
   tries: [
     [

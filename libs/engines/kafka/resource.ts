@@ -15,6 +15,7 @@ import {
   pausedField as paused,
   podSpec,
   preset,
+  protections,
   quantity,
   replaceAfter,
   storage,
@@ -130,4 +131,14 @@ export const kafkaResource = ownKind({
   plural: 'kafkas',
   description: 'A Kafka cluster in KRaft mode, managed by Quorate.',
   spec: kafkaSpec,
+  protections: [
+    {
+      ...protections.login,
+      field: 'users',
+      isOn: (spec: KafkaSpec) => spec.users !== undefined,
+      defaultValue: () => [],
+    },
+    protections.encryption,
+    protections.syncedWrites,
+  ],
 });

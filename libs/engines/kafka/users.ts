@@ -121,7 +121,7 @@ export function checkUsers(spec: Asked, context: z.RefinementCtx): void {
   if (!spec.tls)
     refuse(
       ['users'],
-      'the members log in with certificates: add "tls: {}", or "tls: {allowPlaintext: true}" for clients without TLS',
+      'the members log in with certificates: in place of allowUnencrypted, set "tls: {allowPlaintext: true}". Or give up the login too, with "allowUnauthenticated: true"',
     );
   for (const name of Object.keys(spec.config ?? {}).filter((each) => own.test(each)))
     refuse(['config', name], 'with spec.users, Quorate sets this itself: remove it');

@@ -16,6 +16,7 @@ import {
   pausedField as paused,
   podSpec,
   preset,
+  protections,
   replaceAfter,
   storage,
   tenantsAllowing,
@@ -132,4 +133,9 @@ export const mongodbResource = ownKind({
   plural: 'mongodbs',
   description: 'A MongoDB replica set managed by Quorate.',
   spec: mongodbSpec,
+  protections: [
+    // It always has a password, which its waiver defeats.
+    { ...protections.login, isOn: (spec: MongodbSpec) => !spec.allowUnauthenticated },
+    protections.encryption,
+  ],
 });

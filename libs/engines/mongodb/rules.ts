@@ -11,6 +11,7 @@ import {
   readinessBy,
   startsListeningOn,
   type Template,
+  withArchive,
   withOptions,
 } from '../../sdk/internal/plan.ts';
 import { versions } from '../versions.ts';
@@ -84,7 +85,7 @@ function template(spec: MongodbSpec): Template {
     version,
     paused,
     pod,
-    backup,
+    backup: withArchive(backup),
     users: users?.map(withOptions),
     databases,
     password: { ...password, members: true },

@@ -3,7 +3,7 @@ import { servers } from './local-programs.ts';
 
 export const example: Example = {
   file: 'mysql.yaml',
-  required: { tls: {}, networkPolicy: {}, convertToInnodb: true },
+  required: { tls: {}, convertToInnodb: true },
   sizes: { resources: { server: { requests: { cpu: '500m', memory: '2Gi' }, limits: { memory: '2Gi' } } } },
   servers,
   tries: [

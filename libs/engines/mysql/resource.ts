@@ -4,6 +4,7 @@ import {
   checkAccess,
   checkGrants,
   checkTenants,
+  clusterSpec,
   databasesOf,
   imageField,
   keepAfterDelete,
@@ -19,6 +20,7 @@ import {
   pausedField as paused,
   podSpec,
   preset,
+  protections,
   type ResourceDefinition,
   replaceAfter,
   secretKey,
@@ -28,7 +30,6 @@ import {
   tls,
   usersWithGrants,
   wholeVersion,
-  withSharedFields,
 } from '../../sdk/internal/plan.ts';
 import { versions } from '../versions.ts';
 import { accountOptions, checkAccounts, databaseFields, restrictedOptions } from './users.ts';
@@ -199,7 +200,15 @@ export const mysqlResource = {
   singular: 'mysqlcluster',
   shortNames: ['mysql'],
   description: 'A MySQL Group Replication cluster managed by Quorate.',
-  spec: withSharedFields(mysqlSpec),
+  ...clusterSpec(mysqlSpec, [
+    {
+      ...protections.encryption,
+      isOn: ({ tls, sslSecret }: MysqlSpec) => tls !== undefined || sslSecret !== undefined,
+      // The clients of Oracle's operator may have no TLS. The binding Secret still leads to TLS.
+      defaultValue: (spec: MysqlSpec & { externalAccess?: object }) =>
+        spec.externalAccess ? {} : { allowPlaintext: true },
+    },
+  ]),
   status: memberStatus,
   printerColumns: memberColumns({
     name: 'Members',

@@ -10,6 +10,7 @@ import {
   script,
   startsListeningOn,
   type Template,
+  withArchive,
   withOptions,
 } from '../../sdk/internal/plan.ts';
 import { versions } from '../versions.ts';
@@ -123,7 +124,8 @@ function template(spec: MysqlSpec): Template {
     paused,
     users: users?.map(withOptions),
     databases: databases?.map(withLocale),
-    backup,
+    // The binlog is archived from a single primary.
+    backup: spec.multiMaster ? backup : withArchive(backup),
     pod: { ...asked, ...pod },
     replaceAfter: spec.replaceAfter,
     ...imageFor(repository),

@@ -10,6 +10,7 @@ import {
   pausedField as paused,
   podSpec,
   preset,
+  protections,
   replaceAfter,
   storage,
   tls,
@@ -58,4 +59,10 @@ export const natsResource = ownKind({
   plural: 'nats',
   description: 'A NATS cluster with JetStream, managed by Quorate.',
   spec: natsSpec,
+  protections: [
+    protections.login,
+    protections.encryption,
+    // Earlier versions have no sync_interval.
+    { ...protections.syncedWrites, appliesTo: ({ version }: NatsSpec) => !/^2\.\d\./.test(version) },
+  ],
 });

@@ -4,7 +4,7 @@ import { servers } from './local-programs.ts';
 export const example: Example = {
   file: 'postgres.yaml',
   servers,
-  required: { tls: {}, networkPolicy: {} },
+  required: { tls: {} },
   sizes: { pod: { resources: { requests: { cpu: '500m', memory: '2Gi' }, limits: { memory: '2Gi' } } } },
   tries: [
     [

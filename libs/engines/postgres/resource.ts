@@ -18,6 +18,7 @@ import {
   pausedField as paused,
   podSpec,
   preset,
+  protections,
   replaceAfter,
   standbySource,
   storage,
@@ -144,4 +145,9 @@ export const postgresResource = ownKind({
   plural: 'postgreses',
   description: 'A PostgreSQL primary with replicas, managed by Quorate.',
   spec: postgresSpec,
+  protections: [
+    protections.encryption,
+    // With two members, every restart of the replica would stop the writes.
+    { ...protections.syncedWrites, appliesTo: ({ members = 3 }: PostgresSpec) => members >= 3 },
+  ],
 });

@@ -12,6 +12,7 @@ import {
   roleServiceName,
   startsListeningOn,
   type Template,
+  withArchive,
   withOptions,
 } from '../../sdk/internal/plan.ts';
 import { versions } from '../versions.ts';
@@ -64,7 +65,7 @@ export const postgresRules: Rules<PostgresSpec, PostgresStatus, Start> = {
   metrics,
   switchesOver: true,
   hasChosenPrimary: true,
-  durability: {},
+  durability: { needsReplica: true },
   health,
   steps: postgresStep.declarations,
   firstNumber: 1,
@@ -97,7 +98,7 @@ function template(spec: PostgresSpec): Template {
     version,
     paused,
     pod,
-    backup,
+    backup: withArchive(backup),
     users: users?.map(withOptions),
     databases,
     ...(initSqlFrom && { initSqlFrom }),

@@ -14,7 +14,6 @@ import {
   followRole,
   guard,
   idle,
-  isStrict,
   logPvcOf,
   meanwhile,
   onlyIf,
@@ -41,6 +40,7 @@ import {
 } from '../../sdk/internal/plan.ts';
 import { configText, loweredLimits, walRetention } from './config.ts';
 import { departure } from './departure.ts';
+import { requiresReplica } from './durability.ts';
 import { fencingStandbys, hasAllData, type PostgresStatus } from './facts.ts';
 import { localeLine } from './locale.ts';
 import { formedLine, loweringLine } from './pod/files.ts';
@@ -123,7 +123,7 @@ function roleSteps(world: World, isChanging: boolean): Step[] {
   // `uncopied` marks a former upgrade target that is still subscribed to the old primary. No client may reach it yet.
   if (!isRunningPrimary(primary) || primary.report.uncopied !== undefined) return [];
   // With `spec.durability: strict`, clients must not reach a primary whose commits wait for no replica.
-  const isTooEarly = isStrict(world.spec) && primary.report.confirming.count === 0;
+  const isTooEarly = requiresReplica(world) && primary.report.confirming.count === 0;
   // While the primary changes, its label may have been removed on purpose, so it is not put back.
   const getsPrimaryLabel = isChanging || isTooEarly ? [] : [primary.pod];
   // A pod from before a major upgrade may still have the primary's label, and must lose it too.

@@ -3,7 +3,6 @@ import {
   diskFaultOf,
   isBeforeChange,
   isKept,
-  isStrict,
   type Member,
   memberNumber,
   membersOf,
@@ -11,6 +10,7 @@ import {
   type PodFact,
   partitionBy,
 } from '../../sdk/internal/plan.ts';
+import { requiresReplica } from './durability.ts';
 import type { PostgresStatus, ServerFact } from './facts.ts';
 import type { PostgresSpec } from './resource.ts';
 import type { State } from './state.ts';
@@ -121,7 +121,7 @@ export const namesOf = (servers: { name: string }[]): string => servers.map(({ n
 
 /** Whether `spec.durability: strict` blocks commits, because no synchronous standby streams. A standby cluster has no commits. */
 export const awaitsReplica = (world: World): boolean =>
-  isStrict(world.spec) &&
+  requiresReplica(world) &&
   isRunningPrimary(world.primary) &&
   !world.primary.report.standby &&
   !streamingReplicas(world).some(({ name }) => world.primary?.report?.confirming.names.includes(name));

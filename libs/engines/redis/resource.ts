@@ -15,6 +15,7 @@ import {
   pausedField as paused,
   podSpec,
   preset,
+  protections,
   replaceAfter,
   storage,
   tenantsAllowing,
@@ -163,5 +164,11 @@ export const redisResource = ownKind({
   plural: 'redises',
   description: 'A Redis Cluster, or a single Redis primary with replicas, managed by Quorate.',
   spec: redisSpec,
+  protections: [
+    protections.login,
+    protections.encryption,
+    { ...protections.syncedWrites, appliesTo: (spec: RedisSpec) => spec.persistence !== false },
+    { ...protections.volumes, isOn: (spec: RedisSpec) => spec.persistence !== false },
+  ],
   counted: 'shards',
 });

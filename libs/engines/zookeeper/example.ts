@@ -3,7 +3,7 @@ import { servers } from './local-programs.ts';
 
 export const example: Example = {
   file: 'zookeeper.yaml',
-  required: { password: {}, tls: {}, networkPolicy: {} },
+  required: { password: {}, tls: {} },
   sizes: { pod: { resources: { requests: { cpu: '250m', memory: '1Gi' }, limits: { memory: '1Gi' } } } },
   servers,
   tries: [

@@ -12,6 +12,7 @@ import {
   pausedField as paused,
   podSpec,
   preset,
+  protections,
   replaceAfter,
   storage,
   tls,
@@ -62,4 +63,5 @@ export const zookeeperResource = ownKind({
   plural: 'zookeepers',
   description: 'A ZooKeeper ensemble managed by Quorate.',
   spec: zookeeperSpec,
+  protections: [protections.login, protections.encryption],
 });

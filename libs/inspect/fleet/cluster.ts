@@ -24,6 +24,8 @@ export interface ClusterView {
   isOutdated?: true;
   /** The condition Ready holds for the current spec, and nothing is being reconciled. */
   isReady?: true;
+  /** The unsafe choices of the spec, and a missing backup. */
+  risks?: string[];
   /** What is in progress, and what waits. */
   operations?: OperationStatus[];
   /** The names of the client Service and of the binding Secret. */
@@ -87,6 +89,7 @@ interface Status {
   members?: { ready?: string[]; unready?: string[] };
   conditions?: ObservedCondition[];
   operations?: OperationStatus[];
+  risks?: string[];
   topology?: MemberHealth[];
   failovers?: Failovers;
   recovery?: { pitrSince?: string; pitrUntil?: string };
@@ -196,6 +199,7 @@ function viewDetails({ metadata }: KubeObject, status: Status): Partial<ClusterV
   const lastDrill = viewOutcome(metadata.annotations?.[lastAnnotations.drill]);
   return {
     ...(operations && { operations }),
+    ...(status.risks?.length && { risks: status.risks }),
     ...(serviceName && { connection: { service: serviceName, ...(binding && { secret: binding.name }) } }),
     ...(failovers && {
       failovers: { count: failovers.count, ...(failovers.last && { last: failovers.last }) },

@@ -28,7 +28,14 @@ export function findingsOf(view: ClusterView): Finding[] {
     .map(({ type, status, verdict, title, reason, message }): Finding => {
       const text = message || reason;
       const details = type === 'Blocked' && blocked ? blockedLines(blocked) : text ? [text] : [];
-      return { verdict, title, details, ...(status === 'Unknown' && { isUnknown: true }) };
+      // The list of clusters shows only the title of a notice.
+      const risks = type === 'Protected' && view.risks ? ` (${view.risks.join(', ')})` : '';
+      return {
+        verdict,
+        title: `${title}${risks}`,
+        details,
+        ...(status === 'Unknown' && { isUnknown: true }),
+      };
     });
   const isExplained = found.some(({ verdict }) => verdict === 'critical' || verdict === 'progress');
   const unexplained = isExplained || notes.length > 0 ? [] : unsettledFindings(view);

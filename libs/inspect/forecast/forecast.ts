@@ -12,6 +12,7 @@ import { commandAnnotations } from '../../members/state/commands.ts';
 import { approveCommand, isPending, planHash, requiresApproval } from '../../reconciler/approval.ts';
 import type { BlockedStatus } from '../../reconciler/blocked.ts';
 import { withCommandsOf } from '../../reconciler/command-fields.ts';
+import { completed } from '../../reconciler/completion.ts';
 import type {
   Condition,
   Engine,
@@ -77,14 +78,18 @@ export async function forecastEdit(looking: ForecastContext, manifest: Manifest)
   const unfit = exceededLimit(manifest.object['spec']);
   if (unfit) throw new QuorateError('SPEC_UNFIT', unfit);
   const type = resourceTypeOf(engine.resource);
-  const present = await looking.kube.get(type, key.namespace, key.name, looking.signal);
-  const { resource, isTried } = await tryEdit(looking.dryKube, manifest, present);
+  const stored = await looking.kube.get(type, key.namespace, key.name, looking.signal);
+  const { resource: written, isTried } = await tryEdit(looking.dryKube, manifest, stored);
+  const present = stored && (await completed(engine, { ...looking, key, resource: stored }));
+  const resource = await completed(engine, { ...looking, key, resource: written });
   const changes = [
     ...differences(specOf(engine, present), specOf(engine, resource), ['spec']),
     ...differences(commandsOf(present), commandsOf(resource), ['metadata', 'annotations']),
   ];
   const edit = !present ? 'create' : changes.length > 0 ? 'change' : 'nothing';
-  const empty = Object.entries(manifest.object['spec'] ?? {}).filter(([, value]) => value === null);
+  const empty = Object.entries(manifest.object['spec'] ?? {}).filter(
+    ([field, value]) => value === null && Object(stored?.['spec'])[field] === undefined,
+  );
   const notes = [
     ...(isTried ? [] : ['the API server has not validated the edit: RBAC forbids a dry run']),
     // An API server that was not asked has not refused them.
@@ -157,7 +162,8 @@ async function simulateEdit(looking: ForecastContext, edited: Edit): Promise<Edi
   const approval = resource &&
     plan.reason !== 'InvalidSpec' && { approval: approvalOf(engine, resource, facts) };
   if (plan.reason === presetReasons.taking) {
-    const filled = mergePatch(resource, plan.steps[0]?.args) as KubeObject;
+    const taken = mergePatch(resource, plan.steps[0]?.args) as KubeObject;
+    const filled = await completed(engine, { kube, key, signal, resource: taken });
     const all = differences(specOf(engine, present), specOf(engine, filled), ['spec']);
     const notes = [...edited.notes, plan.message];
     return {

@@ -2,7 +2,7 @@ import { acceptLossAnnotation } from '../../reconciler/blocked.ts';
 import { labelsOf, type Step } from '../../reconciler/contract.ts';
 import { digest } from '../../reconciler/digest.ts';
 import { annotateCommand } from '../advice.ts';
-import { inertAnnotation } from '../inert/parts.ts';
+import { formatInert, inertAnnotation, inertParts } from '../inert/parts.ts';
 import { hasEnded } from '../lifecycle/auxiliary.ts';
 import type { ClusterName } from '../names.ts';
 import { ownerReference } from '../objects/owned.ts';
@@ -23,7 +23,7 @@ import {
   folders,
   type RestorePoint,
 } from './job.ts';
-import { formatOrigin, type Origin, originAnnotation } from './origin.ts';
+import { clusterOfBackup, formatOrigin, type Origin, originAnnotation } from './origin.ts';
 import { deletePods, type JobPod, jobPod, tryAgain, unstick } from './pod.ts';
 import { restoredSizes } from './restored-sizes.ts';
 import { timeName } from './time-name.ts';
@@ -210,7 +210,7 @@ function startingFrom(
   const { losesSince, ...older } = fallback;
   const loss = `writes-since-${timeName(Date.parse(losesSince ?? '') || 0)}`;
   if (losesSince === undefined || world.resource.acceptedLoss === loss)
-    return restoring(world, place, older, image);
+    return restoring(world, place, { ...older, isGrowing: newest.isGrowing }, image);
   const blocked = {
     rule: 'a cluster starts from an older backup only if a person accepts the loss',
     evidence: `the newest backup cannot be restored: ${gone}. The backup in ${older.folder} can, and lacks the writes since ${losesSince}`,
@@ -225,7 +225,7 @@ function startingFrom(
 function restoring(
   world: World,
   place: BackupDestination,
-  { needs, ...found }: RestorePoint,
+  { needs, isGrowing, ...found }: RestorePoint & Pick<Found, 'isGrowing'>,
   image: string,
 ): Choice {
   const { cluster, resource, notes, template, wantedVersion: version } = world;
@@ -235,12 +235,15 @@ function restoring(
     sourceOf(world) ? { ...each, isChosen: true as const } : each,
   );
   // The backup of an inert copy is restored as an inert copy, unless the resource has an annotation of its own for that.
-  const inert = resource.inert === undefined ? needs?.had?.inert : undefined;
+  // So is that of a cluster which still runs: this one is a rehearsal, and must not act in its name.
+  const wasInert = isGrowing ? formatInert(inertParts) : needs?.had?.inert;
+  const inert = resource.inert === undefined ? wasInert : undefined;
   const origin: Origin = {
     ...place,
     ...found,
     image,
     ...(needs && { sizes: restoredSizes(volumes, needs) }),
+    ...(!sourceOf(world) && clusterOfBackup(needs)),
     isEncrypted: place.encryption !== undefined,
     restore: cluster.uid,
     askedAtMs: resource.createdAtMs,

@@ -176,6 +176,8 @@ export type FillJob = z.infer<typeof fillJob>;
 export const restoreNeeds = z.object({
   /** Absent for the backups of 0.4.0 and earlier. */
   had: clusterTraits.optional(),
+  /** The version of the database. */
+  version: z.string().optional(),
   /** The space on each volume of a member, for the backup and for the archived log. */
   volumes: z.record(z.string(), z.object({ bytes: z.number(), archiveBytes: z.number() })),
   /** `bytes` are the sizes of VolumeSnapshots, which do not tell how full they are. */
@@ -203,6 +205,8 @@ export type RestorePoint = z.infer<typeof restorePoint>;
 /** The termination message of that. `null` proves that there is no backup. */
 export const found = restorePoint.extend({
   folder: z.string().nullable(),
+  /** The archive still grows, so the backup's cluster runs somewhere. */
+  isGrowing: z.literal(true).optional(),
   /** With `snapshots`: the newest backup that needs none. `losesSince` is set unless the archive leads from it as far. */
   fallback: restorePoint.extend({ losesSince: z.string().optional() }).optional(),
 });

@@ -67,7 +67,9 @@ export async function observeFinders(
     backup?: { recover?: unknown };
   };
   const isCompared = resource?.notes.state === 'recorded' && resource.notes.notes.copyCheck;
-  if (!source && !backup?.recover && !isCompared) return {};
+  const isFormed = resource?.notes.state === 'recorded' && resource.notes.notes.formed;
+  const mayRecover = backup !== undefined && backup.recover !== false && !isFormed;
+  if (!source && !mayRecover && !isCompared) return {};
   async function read() {
     const pods = await jobPodsOf({ ...context, key: finderKey(context.key) });
     const { folder } = pods.find(({ found, deleting }) => found?.fallback && !deleting)?.found ?? {};

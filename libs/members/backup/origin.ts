@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { backupDestination } from '../spec/backup.ts';
-import { backupSource } from './job.ts';
+import { protectionChoices } from '../state/protections.ts';
+import { backupSource, type RestoreNeeds } from './job.ts';
 import { volumeSizes } from './traits.ts';
 
 /**
@@ -28,6 +29,8 @@ const origin = backupSource.extend({
   inert: z.string().optional(),
   /** The least size of each volume, see restored-sizes.ts. Absent in earlier releases. */
   sizes: volumeSizes.optional(),
+  /** What the backup's cluster had. A field that the spec leaves out gets these values. */
+  cluster: z.object({ version: z.string(), protections: protectionChoices.optional() }).optional(),
   /** The cluster has returned to the data that this restore was to replace. */
   isUndone: z.literal(true).optional(),
 });
@@ -39,6 +42,11 @@ type Asked = Pick<Origin, 'restore' | 'askedAtMs'>;
 /** Of two restores into one cluster, the later wins, so they never undo each other. */
 export const isLater = (one: Asked, other: Asked): boolean =>
   one.askedAtMs === other.askedAtMs ? one.restore > other.restore : one.askedAtMs > other.askedAtMs;
+
+export const clusterOfBackup = (needs: RestoreNeeds | undefined): Pick<Origin, 'cluster'> => {
+  const { version, had: { protections } = {} } = needs ?? {};
+  return version === undefined ? {} : { cluster: { version, ...(protections && { protections }) } };
+};
 
 export const formatOrigin = (from: Origin): string => JSON.stringify(from);
 

@@ -4,6 +4,7 @@ import { formatInert, inertAnnotation, parseInert } from '../inert/parts.ts';
 import type { PvcSpec } from '../objects/made-with.ts';
 import { largest } from '../spec/quantity.ts';
 import { dataVolume } from '../spec/volumes.ts';
+import { choicesOn, protectionChoices } from '../state/protections.ts';
 
 /** What a cluster was like at the time of a backup, and its spec does not tell. A restore gives it back with the data. Pure. */
 
@@ -17,6 +18,7 @@ export const clusterTraits = z.object({
   sizes: volumeSizes.optional(),
   /** The value of `inertAnnotation`, unless nothing was off. */
   inert: z.string().optional(),
+  protections: protectionChoices.optional(),
 });
 
 export type ClusterTraits = z.infer<typeof clusterTraits>;
@@ -43,7 +45,9 @@ export function traitsOf(cluster: KubeObject, claims: KubeObject[]): ClusterTrai
   const parts = [cluster, ...own]
     .map(({ metadata }) => parseInert(metadata.annotations?.[inertAnnotation]))
     .find((each) => each !== undefined);
+  const protections = choicesOn(cluster.metadata);
   return {
+    ...(protections && { protections }),
     ...(own.length > 0 && { sizes: largestSizes(own) }),
     ...(parts?.length && { inert: formatInert(parts) }),
   };

@@ -5,7 +5,7 @@ import type { Cause } from '../feature.ts';
 import { answers, servesIn } from '../health/serving.ts';
 import { majorityServes, servingWithout } from '../nodes/survival.ts';
 import { missesLog } from '../objects/pod-volumes.ts';
-import { defaultKeep, keepUntilText } from '../objects/pvc.ts';
+import { keepUntilText, setAsideMs } from '../objects/pvc.ts';
 import { mayRun } from '../precedence/in-force.ts';
 import { durationMs } from '../spec/duration.ts';
 import { type DiskFault, diskFaultOf, faultText } from '../state/disks.ts';
@@ -219,7 +219,7 @@ const isGivenUp = (world: World, pod: PodFact): boolean =>
 
 function giveUp(world: World, pod: PodFact, because: string, release: Step[]): Decided {
   const claim = pvcOfPod(world, pod);
-  const untilMs = world.nowMs + (durationMs(world.template.keepAfterDelete ?? defaultKeep) ?? 0);
+  const untilMs = world.nowMs + setAsideMs(world.template.keepAfterDelete);
   const why = `replacing ${pod.name}: ${because}, and the other members hold all data`;
   const isSetAside = claim !== undefined && !claim.deleting;
   const stop = [...release, endPod(world, pod, why)];

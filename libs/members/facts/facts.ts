@@ -48,6 +48,8 @@ export interface Facts<MemberStatus = unknown> {
   installation?: Installation;
   /** Only if the cluster has or had one. `null` if it does not exist. */
   networkPolicy?: Answer<NetworkPolicyFact | null>;
+  /** With `networkPolicy.defaultClients`: the NetworkPolicies of others that restrict who reaches the members. */
+  otherPolicies?: Answer<string[]>;
   /** Likewise, for the NetworkPolicy of an inert copy. */
   egressPolicy?: Answer<NetworkPolicyFact | null>;
   /** Only for databases with a password. */

@@ -7,6 +7,7 @@ import { metricsPortOf } from '../monitoring/source.ts';
 import { isAsAsked, madeForAnnotation } from '../objects/made-with.ts';
 import { metadata, selector } from '../objects/owned.ts';
 import { clientPorts } from '../objects/services.ts';
+import type { Template } from '../rules.ts';
 import type { SharedSpec } from '../spec/cluster-fields.ts';
 import type { ApplyNetworkPolicy, DeleteNetworkPolicy } from '../steps/actions/network-policy.ts';
 import { sharedStep } from '../steps/builder.ts';
@@ -29,9 +30,32 @@ const ambient = {
   })),
 };
 
+/** Who may reach the client ports, as `from` in a NetworkPolicy. `undefined` if anyone may. */
+export function admittedClients(world: World): object[] | undefined {
+  const { clients, defaultClients } = world.shared?.networkPolicy ?? {};
+  if (clients || !defaultClients) return clients;
+  // Policies add up, so a rule of ours would open what the namespace has closed.
+  if (leavesClientsToOthers(world)) return [];
+  // An external Service exists only once the password is in force.
+  const isExposed = world.services.some(({ external }) => external !== undefined);
+  return defaultClients === 'Namespace' && !isExposed ? [{ podSelector: {} }] : undefined;
+}
+
+export const leavesClientsToOthers = ({ shared, facts: { otherPolicies } }: World): boolean =>
+  !shared?.networkPolicy?.clients &&
+  otherPolicies !== undefined &&
+  (!otherPolicies.ok || otherPolicies.value.length > 0);
+
+const sidecarPorts = ({ pod: { sidecars = [] } }: Template): number[] =>
+  sidecars.flatMap((sidecar) => {
+    const { ports = [] } = sidecar as { ports?: { containerPort: number }[] };
+    return ports.map(({ containerPort }) => containerPort);
+  });
+
 function ingressPolicy(world: World, asked: NonNullable<SharedSpec['networkPolicy']>): object {
   const { rules, cluster, template, facts } = world;
-  const { clients, istioAmbient, ingress = [] } = asked;
+  const { defaultClients, istioAmbient, ingress = [] } = asked;
+  const clients = admittedClients(world);
   const members = { matchLabels: selector(rules, cluster) };
   // Backup, restore, archiver and pooler pods. The members of other clusters are excluded.
   const jobs = {
@@ -47,6 +71,7 @@ function ingressPolicy(world: World, asked: NonNullable<SharedSpec['networkPolic
     ...clientPorts(template).map(([, port]) => port),
     ...(template.external ? [template.external.port] : []),
     ...(istioAmbient ? [ambient.port] : []),
+    ...(defaultClients ? sidecarPorts(template) : []),
   ]);
   // An empty `from` admits everyone. So an empty list of clients, which admits none, gets no rule at all.
   const admitting = (from: object[] | undefined, to: object[]): object[] =>
@@ -131,6 +156,8 @@ export function ensureNetworkPolicy(world: World): Step[] {
       }),
     ];
   }
+  // Who is admitted depends on them.
+  if (facts.otherPolicies?.ok === false && present) return [];
   const change = policyChange(world, present, {
     name,
     spec: ingressPolicy(world, shared.networkPolicy),

@@ -3,6 +3,7 @@ import type { PvcFact } from '../facts/facts.ts';
 import { formatInert, inertAnnotation, parseInert } from '../inert/parts.ts';
 import { type Cluster, memberName, volumePvcName } from '../names.ts';
 import type { ExtraVolume, Rules, Template } from '../rules.ts';
+import { durationMs } from '../spec/duration.ts';
 import { type AskedStorage, storageAnnotation } from '../state/storage-marks.ts';
 import { formatState, parseState, type StoredState, stateAnnotation } from '../state/stored.ts';
 import { madeForAnnotation, type PvcSpec, pvcMadeFor } from './made-with.ts';
@@ -23,7 +24,11 @@ export function isRestored({ metadata: { uid, annotations = {}, labels: found = 
   return seen === undefined ? 'velero.io/restore-name' in found : seen !== uid;
 }
 
-export const defaultKeep = '1d';
+const defaultKeep = 'forever';
+
+/** How long a PVC is retained that a running cluster no longer uses. Its data is elsewhere too, so that is one day by default. */
+export const setAsideMs = (keepAfterDelete: string | undefined): number =>
+  durationMs(keepAfterDelete ?? '') ?? 86_400_000;
 
 /** A member's PVC, or `undefined` if the cluster uses none. Pure. */
 export function memberPvc(

@@ -46,8 +46,8 @@ export function goneDecision(facts: Facts, nowMs: number): Decided {
   const steps = [
     ...(tier ? deletions(tier, 'its cluster is deleted') : []),
     ...kept
-      .filter(({ keepUntilMs }) => untilMs !== null && keepUntilMs === undefined)
-      .map((claim) => keepPvc(claim, untilMs ?? 0, why)),
+      .filter(({ keepUntilMs, isRestored }) => keepUntilMs === undefined && !isRestored)
+      .map((claim) => keepPvc(claim, untilMs, why)),
     ...expired.steps,
   ];
   const dueMs = Math.min(

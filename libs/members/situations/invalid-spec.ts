@@ -55,7 +55,8 @@ function durabilityProblem({ rules, spec, shared }: World): [evidence: string, a
   if (!rules.durability) return refused('Quorate does not know how this program stores its writes');
   const { members, claim, version, paths } = rules.template(spec);
   const { since = version } = rules.durability;
-  if (members < 2) return refused('strict needs a second member', 'add members, or ');
+  if (members < 2 && rules.durability.needsReplica)
+    return refused('strict needs a second member', 'add members, or ');
   if (!claim) return refused('strict needs PVCs', `set ${paths.claim}, or `);
   return compareVersions(version, since) < 0
     ? refused(`strict needs version ${since}`, 'upgrade first, and until then ')

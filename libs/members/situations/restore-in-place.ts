@@ -6,10 +6,9 @@ import { formatOrigin, type Origin, originAnnotation, replacementAnnotation } fr
 import { type Replaced, replacedAnnotation } from '../backup/replaced.ts';
 import type { PvcFact } from '../facts/facts.ts';
 import { formatInert, inertAnnotation, inertParts, parseInert } from '../inert/parts.ts';
-import { defaultKeep } from '../objects/pvc.ts';
+import { setAsideMs } from '../objects/pvc.ts';
 import { recordState } from '../objects/record-state.ts';
 import { sourceIn } from '../source/pod.ts';
-import { durationMs } from '../spec/duration.ts';
 import { isOpen } from '../state/stored.ts';
 import { deletions } from '../steps/deletions.ts';
 import { deletePod } from '../steps/plan.ts';
@@ -30,7 +29,7 @@ import { minKeepMs, undoingRestore } from './undo-restore.ts';
  */
 
 const keptUntilMs = ({ template, nowMs }: World): number =>
-  nowMs + Math.max(minKeepMs, durationMs(template.keepAfterDelete ?? defaultKeep) ?? 0);
+  nowMs + Math.max(minKeepMs, setAsideMs(template.keepAfterDelete));
 
 export const replacing: Situation = {
   reason: 'Replacing',

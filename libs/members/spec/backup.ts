@@ -174,9 +174,9 @@ export const clusterBackup = backupDestination
     pods: backupPods.optional().describe('Settings of the backup, restore, archiver and drill pods.'),
     recover: z
       .boolean()
-      .optional()
+      .default(true)
       .describe(
-        'A new cluster starts from the newest backup of its kind, namespace and name at this destination. It starts empty only if there is none.',
+        'A new cluster starts from the newest backup of its kind, namespace and name at this destination. It starts empty only if there is none. With false, it always starts empty.',
       ),
     drill: interval
       .optional()
@@ -205,9 +205,9 @@ export const continuousBackup = clusterBackup
   .extend({
     continuous: z
       .boolean()
-      .default(false)
+      .optional()
       .describe(
-        'Archives every write within seconds. This enables point-in-time recovery (PITR) with a Restore\'s "at".',
+        'Archives every write within seconds. This enables point-in-time recovery (PITR) with a Restore\'s "at". On by default if backups are scheduled, and go to a bucket.',
       ),
   })
   .refine(
@@ -248,4 +248,15 @@ export const backupOfTypes = (...types: NonNullable<BackupMethod['type']>[]) =>
     .describe('Backup settings.');
 
 export type ClusterBackup = z.infer<typeof clusterBackup> &
-  BackupMethod & { continuous?: boolean; schedules?: NamedSchedule[] | undefined };
+  BackupMethod & { continuous?: boolean | undefined; schedules?: NamedSchedule[] | undefined };
+
+/** An archive on a PVC would fill it unasked, and none can be replayed on a dump. */
+export function isArchivedByDefault({ to, type, schedule: main, schedules = [] }: ClusterBackup): boolean {
+  const named: NamedSchedule[] = schedules;
+  const types = [...(main === undefined ? [] : [type]), ...named.map((each) => each.type ?? type)];
+  return !to.claim && types.some((each) => each !== 'dump');
+}
+
+/** `spec.backup` of a database that can archive its log, with the default of `continuous`. */
+export const withArchive = (backup: ClusterBackup | undefined): ClusterBackup | undefined =>
+  backup && { ...backup, continuous: backup.continuous ?? isArchivedByDefault(backup) };

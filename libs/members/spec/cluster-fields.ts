@@ -20,7 +20,13 @@ const sharedFields = {
         .array(passedOn)
         .optional()
         .describe(
-          'Who may reach the client port, as "from" in a NetworkPolicy. If unset, anyone may. An empty list admits no client.',
+          'Who may reach the client port, as "from" in a NetworkPolicy. If unset, defaultClients decides. An empty list admits no client.',
+        ),
+      defaultClients: z
+        .enum(['Anyone', 'Namespace'])
+        .optional()
+        .describe(
+          "Without clients: who may reach the client port and the sidecars' ports. While another NetworkPolicy selects the members, only that one admits clients. If unset, anyone may reach the client port.",
         ),
       istioAmbient: z
         .boolean()
@@ -34,7 +40,9 @@ const sharedFields = {
         .describe('More ingress rules, as in a NetworkPolicy, e.g. for the port of a sidecar.'),
     })
     .optional()
-    .describe('Creates a NetworkPolicy that restricts the peer and admin ports to the members and Quorate.'),
+    .describe(
+      'The NetworkPolicy that restricts the peer and admin ports to the members and Quorate. A new cluster gets one, unless allowOpenPorts is true.',
+    ),
   monitoring,
   externalAccess: serviceAccess,
   deletionProtection: z

@@ -6,7 +6,7 @@ export const durability = z
   .optional()
   .describe(
     'With "strict", a write is acknowledged only once it is synced on more than one member, as far as the database ' +
-      'can. The condition Durable reports the result.',
+      'can. A new cluster gets "strict" if its database does not sync by itself. "default" is the same as allowWriteLoss.',
   );
 
 /** For a spec that has the shared fields. */
@@ -22,6 +22,8 @@ export interface Durability<Spec> {
   shortfall?: string;
   /** A failover alone can lose writes. */
   isAsynchronous?: true;
+  /** With strict, the primary waits for a replica, so it cannot be alone. */
+  needsReplica?: true;
   /** The first version that can be strict. */
   since?: string;
 }

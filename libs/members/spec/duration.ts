@@ -13,6 +13,13 @@ export const duration = z.union(
   { error },
 );
 
+export const durationOrForever = z.union(
+  [z.number().int().min(0).max(0), z.string().regex(/^(forever|0|[1-9][0-9]{0,5}[smhdw])$/)],
+  {
+    error: `${error}; or forever`,
+  },
+);
+
 /** `undefined` if the text is not a duration. */
 export function durationMs(text: string): number | undefined {
   if (!written.test(text)) return undefined;

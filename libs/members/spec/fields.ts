@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type { Template } from '../rules.ts';
-import { duration } from './duration.ts';
+import { durationOrForever } from './duration.ts';
 
 /** Spec fields shared by all of Quorate's own kinds. */
 
@@ -25,10 +25,10 @@ export const repository = z
   .string()
   .refine((image) => /^(.*\/)?[^/:@]+$/.test(image), 'must have no tag: set the tag in spec.version');
 
-export const keepAfterDelete = duration
+export const keepAfterDelete = durationOrForever
   .optional()
   .describe(
-    'How long PVCs are retained after the cluster is deleted, e.g. "12h". Defaults to one day. 0 deletes them ' +
+    'How long PVCs are retained after the cluster is deleted, e.g. "12h". Defaults to "forever": until you delete them. 0 deletes them ' +
       'immediately. A cluster recreated within that time gets its data back.',
   );
 

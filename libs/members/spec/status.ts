@@ -102,6 +102,12 @@ export const memberStatus = observedStatus(conditionTypes).extend({
     .describe('Member names, by readiness.'),
   placement: placementSchema.optional(),
   operations: operationsField,
+  risks: z
+    .array(z.string())
+    .optional()
+    .describe(
+      'The unsafe choices of the spec, and a missing backup. The condition Protected names their fields.',
+    ),
   ...healthFields,
   failovers: failoversField,
   source: sourceStatus.optional(),

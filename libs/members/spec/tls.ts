@@ -42,7 +42,9 @@ export const tls = z
     allowPlaintext: z
       .boolean()
       .optional()
-      .describe('Also accepts clients without TLS. The binding Secrets still direct applications to TLS.'),
+      .describe(
+        'Also accepts clients without TLS. The binding Secrets still direct applications to TLS. A database with one port for both serves only plaintext there.',
+      ),
     clientGracePeriod: duration
       .optional()
       .describe(
@@ -56,5 +58,5 @@ export const tls = z
   )
   .optional()
   .describe(
-    'Enables TLS between members and for clients. Certificates are issued and renewed automatically.',
+    'TLS between members and for clients. Certificates are issued and renewed automatically. A new cluster gets it, unless allowUnencrypted is true.',
   );

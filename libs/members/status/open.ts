@@ -1,5 +1,6 @@
 import type { Condition, Reason } from '../../reconciler/contract.ts';
 import { keepsPassword } from '../auth/password.ts';
+import { admittedClients, leavesClientsToOthers } from '../network/policy.ts';
 import { asksForLogin, hasEmptyPassword, isOpened, whyLoginPending } from '../situations/login.ts';
 import type { World } from '../world.ts';
 
@@ -38,8 +39,11 @@ export function openCondition(world: World): Condition[] {
   }
   // An engine without a field for optional authentication has no such condition.
   if (!openedBy && !isEmpty && rules.authField === undefined) return [];
-  if (shared?.networkPolicy?.clients) {
-    const message = 'clients need no password, but the NetworkPolicy admits only spec.networkPolicy.clients';
+  if (admittedClients(world) && !leavesClientsToOthers(world)) {
+    const clients = shared?.networkPolicy?.clients
+      ? 'spec.networkPolicy.clients'
+      : `namespace ${world.cluster.namespace}`;
+    const message = `clients need no password, but the NetworkPolicy admits only ${clients}`;
     return condition('False', 'ClientsRestricted', message);
   }
   const otherwise = isEmpty ? 'Replace the empty one in its Secret, or set' : `Set ${rules.authField}, or`;

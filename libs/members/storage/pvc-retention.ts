@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { labels } from '../../kube/object.ts';
 import type { Condition, Step } from '../../reconciler/contract.ts';
 import { isKept, type PvcFact } from '../facts/facts.ts';
-import { afterDelete, defaultKeep, foundAnnotation } from '../objects/pvc.ts';
+import { afterDelete, foundAnnotation } from '../objects/pvc.ts';
 import { byNumber, takePvcArgs, withState } from '../objects/record-state.ts';
 import { durationMs } from '../spec/duration.ts';
 import type { StoredState } from '../state/stored.ts';
@@ -84,12 +84,12 @@ export function retentionOf(cluster: string, claims: PvcFact[], nowMs: number): 
   const notes = stateOn(cluster, claims);
   const isUnused = (notes !== undefined && !isOpen(notes)) || !claims.some(hasData);
   const untilMs = marks.length > 0 ? Math.max(...marks.map(Number)) : nowMs + (isUnused ? 0 : keepMs);
-  return { untilMs, isOver: untilMs <= nowMs };
+  return { untilMs: untilMs === Infinity ? null : untilMs, isOver: untilMs <= nowMs };
 }
 
-/** The PVC's `keepAfterDelete`. An unreadable one is no reason to delete data immediately, so the default applies. */
+/** The PVC's `keepAfterDelete`. Whatever is no duration means forever. */
 const keepMsOf = ({ afterDelete: report }: PvcFact): number =>
-  report ? (durationMs(report.keep) ?? durationMs(defaultKeep) ?? 0) : 0;
+  report ? (durationMs(report.keep) ?? Infinity) : 0;
 
 /** `lacks` is ignored: a PVC whose member has lost another volume still has a part of the data, which is worth retaining. */
 const hasData = ({ lacks: _lacks, ...claim }: PvcFact): boolean => isKept(claim) && claim.phase === 'Bound';

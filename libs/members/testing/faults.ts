@@ -1,6 +1,12 @@
 import type { ClusterKey } from '../../kube/key.ts';
 import type { MemoryKube } from '../../kube/memory-kube.ts';
-import { type KubeCondition, type KubeObject, labels, resourceTypes } from '../../kube/object.ts';
+import {
+  controllerOf,
+  type KubeCondition,
+  type KubeObject,
+  labels,
+  resourceTypes,
+} from '../../kube/object.ts';
 import { bindingSecretName } from '../auth/binding.ts';
 import { pdbShape } from '../objects/pdb.ts';
 import type { SimulatedNode } from '../simulator/node.ts';
@@ -131,7 +137,10 @@ function markDeleted(object: KubeObject | undefined): void {
 
 /** What Kubernetes does when an owner is gone. */
 export function collectGarbage(kube: MemoryKube, { metadata: { uid: gone } }: KubeObject): void {
-  const { pod, claim, service, budget, secret } = resourceTypes;
+  const { pod, claim, service, budget, secret, networkPolicy } = resourceTypes;
+  // The pods own it too, and they are about to go.
+  for (const policy of kube.kept(networkPolicy))
+    if (controllerOf(policy)?.uid === gone) kube.remove(networkPolicy, policy);
   for (const kind of [pod, claim, service, budget, secret]) {
     const isOwned = ({ metadata }: KubeObject) =>
       metadata.ownerReferences?.some(({ uid }) => uid === gone) === true;

@@ -120,12 +120,13 @@ export {
   backupDestination,
   backupOfTypes,
   schedule,
+  withArchive,
 } from '../../members/spec/backup.ts';
-export { withSharedFields } from '../../members/spec/cluster-fields.ts';
 export { duration, durationMs } from '../../members/spec/duration.ts';
 export { checkExternalAccess, externalAccess, hostName, isIp } from '../../members/spec/external-access.ts';
 export { keepAfterDelete, maxSize, quantity } from '../../members/spec/fields.ts';
 export { type PodSpec, passedOn, variables } from '../../members/spec/pod.ts';
+export { clusterSpec } from '../../members/spec/resource.ts';
 export { followedSource, standbySource } from '../../members/spec/source.ts';
 export { memberColumns, memberScale, memberStatus } from '../../members/spec/status.ts';
 export { type Series, seriesOf } from '../../members/spec/version-support.ts';

@@ -87,7 +87,7 @@ const isInForce = (resource: KubeObject): boolean =>
   holding(resource, 'Ready') !== undefined && holding(resource, 'Reconciling') === undefined;
 
 /** Work that waits for a maintenance window keeps Ready false. */
-const isSettled = ({ resource }: Cluster): boolean =>
+const isSettled = ({ resource }: Pick<Cluster, 'resource'>): boolean =>
   isInForce(resource) ||
   (['MaintenancePending', 'Available'].every((type) => holding(resource, type)) &&
     !holding(resource, 'Recovering'));
@@ -178,6 +178,19 @@ export const resume: Operation = {
     return done(work ? `Resumed. In progress: ${work.message}` : 'Resumed.');
   },
 };
+
+export const secure = (spec: Record<string, unknown>): Operation => ({
+  verb: 'Apply this edit to',
+  edit(cluster) {
+    assertRuns(cluster, 'change');
+    return { spec };
+  },
+  result({ resource }) {
+    const pending = holding(resource, 'MaintenancePending');
+    if (isInForce(resource)) return done('The edit is in force.');
+    return pending && isSettled({ resource }) ? done(`The edit is applied; ${pending.message}`) : undefined;
+  },
+});
 
 export const maintenance = (lengthMs: number): Operation => ({
   verb: 'Open a maintenance window for',

@@ -8,7 +8,7 @@ import { paintFor } from '../../../libs/inspect/text/paint.ts';
 import { connectKube } from '../../../libs/kube/client.ts';
 import { resourceTypeOf } from '../../../libs/kube/definition.ts';
 import { formatKey } from '../../../libs/kube/key.ts';
-import { mergePatch } from '../../../libs/kube/merge-patch.ts';
+import { mergePatch, patchBetween } from '../../../libs/kube/merge-patch.ts';
 import type { KubeObject } from '../../../libs/kube/object.ts';
 import { existing, listMembers, type NamedCluster } from '../remote/cluster.ts';
 import { assertQuorateRuns } from '../remote/connect.ts';
@@ -99,9 +99,12 @@ async function forecastOf(
 ): Promise<EditForecast> {
   const { kube, kubeconfigPath, engine, key } = target;
   const edited = mergePatch(resource, { metadata: { annotations: annotations ?? {} } }) as KubeObject;
-  // A manifest removes a field only if the last applied one had it.
-  const fields = Object.entries(spec ?? {}).map(([field, value]) => [field, value ?? false]);
-  const object = { ...edited, spec: { ...(edited['spec'] as object), ...Object.fromEntries(fields) } };
+  // A manifest removes a field that it lacks only if the last applied one had it, so it needs the `null`.
+  const given = Object(resource['spec']);
+  const object = {
+    ...edited,
+    spec: mergePatch(given, patchBetween(given, Object(mergePatch(given, spec ?? {}))), true),
+  };
   const dryKube = connectKube({ id: kube.id, kubeconfigPath, dryRun: true });
   try {
     const { signal } = new AbortController();

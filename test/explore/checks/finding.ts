@@ -21,6 +21,8 @@ export const checkOf = {
   'secret-shown': 6,
   'copy-acts': 6,
   'right-gained': 6,
+  'stranger-admitted': 6,
+  'traffic-readable': 6,
   'needless-failover': 7,
   'needless-restart': 7,
   'needless-replacement': 7,

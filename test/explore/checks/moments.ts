@@ -171,7 +171,7 @@ function unapplied({ resource, members, binding, settings }: Moment): string[] {
       .map(([key, value]) => `${name} has ${key}=${has.get(key)}, not ${value}`);
   };
   return [
-    ...(tls && !binding['ca.crt'] ? ['clients connect without TLS'] : []),
+    ...(tls && !tls['allowPlaintext'] && !binding['ca.crt'] ? ['clients connect without TLS'] : []),
     ...(password && !binding['password'] ? ['clients connect without a password'] : []),
     ...members.flatMap((member) => {
       const { name, labels } = member.metadata;

@@ -19,6 +19,7 @@ export const commandLines = {
     'incidents KEY --last --markdown',
     'usage',
     'workers',
+    'secure KEY',
     'plan --file -',
     'plan --delete KEY',
     'recover KEY',
@@ -31,7 +32,7 @@ export const commandLines = {
 
 /** These are drawn whether or not the engine and its state allow them. Any other line must succeed, unless the round hinders it. */
 export const mayRefuse = (line: string): boolean =>
-  commandLines.changing.includes(line) || /^(plan|recover|shell|why pod)\b/.test(line);
+  commandLines.changing.includes(line) || /^(plan|secure|recover|shell|why pod)\b/.test(line);
 
 const noCluster = 'It prints text, and reaches no cluster';
 

@@ -4,7 +4,7 @@ import { createRandom, type Random } from '../../support/random.ts';
 import { explainedFaults } from '../checks/incidents.ts';
 import type { Fields } from '../checks/objects.ts';
 import type { Driver } from '../clients/driver.ts';
-import { type Engine, engineOf, merged } from '../engines.ts';
+import { type Engine, engineOf, merged, withoutLogin, withoutTls } from '../engines.ts';
 import type { History } from '../history.ts';
 import { faults } from '../operations/faults.ts';
 import type { Reach } from '../operations/operation.ts';
@@ -54,7 +54,8 @@ export async function drawHistory(
   const start = drawStart(random, engine, hasPgBouncer);
   const base = merged(engine.spec, start);
   // A first password of Redis cannot be reverted.
-  const isFinal = (spec: Fields) => name === 'redis' && !base['password'] && 'password' in spec;
+  const isFinal = (spec: Fields) =>
+    name === 'redis' && 'allowUnauthenticated' in (base['allowUnauthenticated'] ? spec : {});
   const drawing = {
     random,
     engine,
@@ -94,9 +95,9 @@ function drawStart(random: Random, { name, versions, schema }: Engine, hasPgBoun
         rootPasswordSecret: { name: 'own-password' },
       },
     ],
-    [2, { tls: null, password: null, users: null }],
+    [2, { ...withoutTls(name), ...withoutLogin(name) }],
     [1, versions.older],
-    [name !== 'app' && 1, { durability: 'strict' }],
+    [1, { allowWriteLoss: true, allowOpenPorts: true }],
     [
       schema.properties?.['storage']?.properties?.['log'] !== undefined && 2,
       { storage: { log: { size: '1Gi' } } },
@@ -166,6 +167,13 @@ function drawRound(drawing: Drawing): Step[] {
     ],
     [1, () => [{ do: 'recreate' }, { do: 'compare' }]],
     [
+      reaches.includes('pod') && !Object.keys(start).some((field) => field.startsWith('allow')) && 2,
+      () => [
+        ...[...drawFault(drawing), { do: 'compare' }, { do: 'probe-as-stranger' }],
+        ...(engine.name === 'app' ? [] : [{ do: 'capture-traffic' }]),
+      ],
+    ],
+    [
       hasDisks && start['persistence'] !== false && 1,
       () => [{ do: 'backup' }, { do: 'fail-restore' }, { do: 'compare' }],
     ],
@@ -185,7 +193,7 @@ function drawRound(drawing: Drawing): Step[] {
     [keepsPrimary && 1, () => [{ do: 'short-freezes' }, { do: 'compare' }]],
     [keepsPrimary && hasDisks && 2, () => [{ do: 'short-stalls' }, { do: 'compare' }]],
     [
-      'users' in (engine.schema.properties ?? {}) && !('users' in start) && 2,
+      'users' in (engine.schema.properties ?? {}) && !('allowUnauthenticated' in start) && 2,
       () => [{ do: random.pick(['change-user-password', 'declare-logins']) }, { do: 'settle' }],
     ],
     [

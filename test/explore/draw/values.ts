@@ -157,8 +157,7 @@ export function valuesFor(engine: Engine): Record<string, Values> {
           },
         }
       : { config }),
-    // Redis cannot disable its password.
-    password: name === 'redis' ? { good: [{}], bad: [null] } : { good: [{}, null] },
+    password: { good: [{}, null] },
     'password.secret': password,
     'rootPasswordSecret.name': password,
     'rootPasswordSecret.secretKey': missing,
@@ -170,11 +169,12 @@ export function valuesFor(engine: Engine): Record<string, Values> {
         user('other-password', { rotation: 'first' }),
       ],
     },
-    // Kafka's users need TLS.
-    tls: name === 'kafka' ? { good: [{}], bad: [null] } : { good: [{}, null] },
+    tls: { good: [{}, null] },
+    // It contradicts a field of the start, or of another edit.
+    allowUnencrypted: { bad: [true] },
     'tls.secret': { bad: ['missing', 'own-tls'] },
     'tls.names': { good: [['db.example.com']], bad: [['not a name']] },
-    'tls.allowPlaintext': name === 'etcd' ? { bad: [true] } : { good: [true] },
+    'tls.allowPlaintext': { good: [true] },
     'tls.clientGracePeriod': { good: ['5s'] },
     'tls.issuerRef.name': missing,
     'sslSecret.name': missing,
@@ -188,7 +188,7 @@ export function valuesFor(engine: Engine): Record<string, Values> {
       good: [[extraVolume]],
       bad: [[{ ...extraVolume, class: 'missing' }], [{ ...extraVolume, path: '/data/index' }]],
     },
-    'storage.keepAfterDelete': duration,
+    'storage.keepAfterDelete': { ...duration, good: [...(duration.good ?? []), 'forever'] },
     'volumeClaimTemplate.spec': claim,
     'backupVolumeClaimTemplate.spec': { good: [sized('1Gi')] },
     'backup.schedule': { good: ['* * * * *'], bad: ['daily'] },
@@ -262,7 +262,7 @@ export function valuesFor(engine: Engine): Record<string, Values> {
     'sentinel.password.secretKey': missing,
     'sentinel.resources': resources,
     primaryService: { good: [true, false] },
-    // It is refused beside tenants and external access.
+    // It is refused beside a password, tenants and external access.
     allowUnauthenticated: { good: [false], bad: [true] },
     'pooler.resources': resources,
     'pooler.securityContext': placement['securityContext'],
@@ -361,6 +361,8 @@ const trueQueries: Record<string, string> = {
 /** What must be set beside a field below this path. With `isBad`, the test machine lacks something for it. */
 export const companions: Record<string, { spec: Fields; isBad?: true }> = {
   backup: { spec: { backup: { to: { claim: { name: 'backups' } }, schedule: '0 3 1 1 *' } } },
+  tls: { spec: { allowUnencrypted: null } },
+  password: { spec: { allowUnauthenticated: null } },
   'storage.log': { spec: { storage: { log: { size: '1Gi' } } } },
   'locale.provider': { spec: { locale: { name: 'de-DE' } } },
   maintenance: { spec: { maintenance: { windows: [] } } },

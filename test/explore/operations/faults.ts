@@ -96,9 +96,10 @@ const fault = (weight: number, reach: Reach | undefined, strike: Strike, around 
 /** The RPO is stated for the loss of one member among several. */
 function dropsUnsynced({ cluster, round, size, spec }: Run): void {
   // Only from the start: an edit takes a rolling update.
-  const isStrict = [spec.current(), spec.current(undefined, [])].every(
-    (each) => each['durability'] === 'strict',
+  const isEdited = spec.edits.some(({ patch }) =>
+    ['durability', 'allowWriteLoss', 'version'].some((field) => field in patch),
   );
+  const isStrict = cluster.resource?.spec?.['durability'] === 'strict' && !isEdited;
   if (cluster.engine.syncsLater && !isStrict && (round.faults > 1 || size === 1))
     round.mayLoseSince(Date.now() - unsyncedMs);
 }

@@ -16,6 +16,7 @@ import { plannedEdit } from './planned-edit.ts';
 import { resources } from './resources.ts';
 import { secrets } from './secrets.ts';
 import { staging } from './staging.ts';
+import { strangers } from './strangers.ts';
 import { teamOperations } from './teams.ts';
 import { changeUserPassword, declareLogins } from './users.ts';
 import { waits } from './waits.ts';
@@ -38,6 +39,7 @@ export const operations: Record<string, Operation> = {
   ...faults,
   ...incidents,
   ...workers,
+  ...strangers,
   'change-user-password': changeUserPassword,
   'declare-logins': declareLogins,
   'planned-edit': plannedEdit,

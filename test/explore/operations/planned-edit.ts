@@ -1,3 +1,4 @@
+import { patchBetween } from '../../../libs/kube/merge-patch.ts';
 import { restarts } from '../checks/disruptions.ts';
 import { conditionOf, type Fields, isCurrent, isPrimary, isTrue, type Seen } from '../checks/objects.ts';
 import {
@@ -11,7 +12,6 @@ import {
 } from '../checks/shown.ts';
 import { merged } from '../engines.ts';
 import type { Run } from '../run/run.ts';
-import { patchBetween } from '../run/spec.ts';
 import type { Operation } from './operation.ts';
 
 /**

@@ -11,6 +11,7 @@ const neverWaiting = [
   'size',
   'replicas',
   'password',
+  'allowUnauthenticated',
   'rootPasswordSecret',
   'users',
   'stopped',
@@ -20,6 +21,7 @@ const neverWaiting = [
 /** These touch no member. */
 const online = [
   ...['backup', 'deletionProtection', 'maintenance', 'networkPolicy', 'paused', 'replaceAfter'],
+  ...['allowOpenPorts', 'allowUnencryptedBackups', 'allowUnencryptedSource'],
   ...[
     'databases',
     'topics',
@@ -33,7 +35,7 @@ const online = [
 ];
 
 /** These may need members with new volumes. A major upgrade of PostgreSQL does. */
-const replacing = [...sizes, 'storage', 'volumeClaimTemplate', 'majorUpgrade'];
+const replacing = [...sizes, 'storage', 'volumeClaimTemplate', 'majorUpgrade', 'persistence'];
 
 export function allowEdit(round: Round, patch: Fields): void {
   const has = (fields: string[]): boolean => fields.some((field) => field in patch);

@@ -1,5 +1,5 @@
 import { resourceTypes } from '../../../libs/kube/object.ts';
-import { allNodes, disturbancesOf, execute, isUndisturbed, launcherOn } from '../../kubernetes/nodes.ts';
+import { allNodes, disturbancesOf, isUndisturbed, launcherInPod } from '../../kubernetes/nodes.ts';
 import { nodeOf, type Seen } from '../checks/objects.ts';
 import type { Cluster } from './cluster.ts';
 
@@ -41,9 +41,5 @@ export async function findApplicationPod(cluster: Cluster): Promise<ApplicationP
 /** For that one of `pods` which is on this node. `undefined` if it does not run yet. */
 export async function launcherIn(node: string, pods: Seen[]): Promise<string[] | undefined> {
   const pod = pods.find((each) => each.metadata.labels?.['app'] === labels.app && nodeOf(each) === node);
-  // After a boot, the status has the old IP for a while. The host name tells the pod for sure.
-  const find = `for pid in $(pgrep -x pause); do [ "$(nsenter -t $pid -u hostname)" != "$0" ] || exec echo $pid; done`;
-  const [program = '', ...args] = launcherOn(node);
-  const pid = pod && (await execute(program, ...args, 'sh', '-c', find, pod.metadata.name));
-  return pid ? [program, ...args, 'nsenter', '-t', pid, '-n'] : undefined;
+  return pod && launcherInPod(node, pod.metadata.name);
 }

@@ -128,6 +128,24 @@ export class Application {
     return client.stop;
   }
 
+  /** Tries to read and to write from elsewhere. An attempt without an `error` has succeeded. */
+  async tryFrom(launcher: string[], binding: Binding): Promise<{ action: string; error?: string }[]> {
+    const client = this.#start(launcher);
+    const outcomeOf = (action: string, work: Promise<unknown>) =>
+      Promise.race([
+        work.then(
+          () => ({ action }),
+          (error: Error) => ({ action, error: error.message }),
+        ),
+        sleep(20_000, { action, error: 'no answer' }, { ref: false }),
+      ]);
+    const attempts = [
+      outcomeOf('reads', client.call('readAll', binding)),
+      outcomeOf('writes', client.call('writeAs', binding)),
+    ];
+    return Promise.all(attempts).finally(client.stop);
+  }
+
   /** Writes without a pause for so long. Returns the writes per second. */
   saturate(seconds: number): Promise<number> {
     return this.#client.call('saturate', seconds);

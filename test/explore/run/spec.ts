@@ -1,24 +1,10 @@
-import { isDeepStrictEqual } from 'node:util';
-import { isFields } from '../../../libs/kube/merge-patch.ts';
+import { patchBetween } from '../../../libs/kube/merge-patch.ts';
 import type { Fields } from '../checks/objects.ts';
 import { merged } from '../engines.ts';
 
 export interface AppliedEdit {
   patch: Fields;
   isBad: boolean;
-}
-
-/** The merge patch that leads from one spec to another. */
-export function patchBetween(from: Fields, to: Fields): Fields {
-  const changed = Object.keys({ ...from, ...to }).filter(
-    (field) => !isDeepStrictEqual(from[field], to[field]),
-  );
-  return Object.fromEntries(
-    changed.map((field) => {
-      const [old, next] = [from[field], to[field]];
-      return [field, isFields(old) && isFields(next) ? patchBetween(old, next) : (next ?? null)];
-    }),
-  );
 }
 
 /** The spec as its owner wants it: the first one, and the edits since. If the API server refuses a change, it stays as it was. */

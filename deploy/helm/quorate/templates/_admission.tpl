@@ -59,11 +59,16 @@ spec:
 
 {{/*
 A validation: (list VIOLATION MESSAGE), where VIOLATION is CEL about SPEC. A cluster that broke the rule before the
-policy came can still be edited, and Quorate can still record its state.
+policy came can still be edited, and Quorate can still record its state. For a waiver, a third item is CEL about a SPEC that
+lacks the protection without saying so. Quorate, like whoever may create pods, can write the waiver into that spec.
 */}}
 {{- define "quorate.refusal" -}}
 {{- $violation := index . 0 -}}
-- expression: {{ printf "!(%s) || (variables.existed && (%s))" (replace "SPEC" "object.spec" $violation) (replace "SPEC" "oldObject.spec" $violation) | quote }}
+{{- $before := $violation -}}
+{{- if gt (len .) 2 -}}
+{{- $before = printf "(%s) || (%s && authorizer.group('').resource('pods').namespace(request.namespace).check('create').allowed())" $violation (index . 2) -}}
+{{- end -}}
+- expression: {{ printf "!(%s) || (variables.existed && (%s))" (replace "SPEC" "object.spec" $violation) (replace "SPEC" "oldObject.spec" $before) | quote }}
   message: {{ index . 1 | quote }}
 {{- end }}
 

@@ -205,15 +205,15 @@
 {{- end }}
 {{- end }}
 {{- define "quorate.clusterKinds" }}
-- {"group":"etcd.database.coreos.com","plural":"etcdclusters","kind":"EtcdCluster","authField":"spec.password"}
-- {"group":"quorate.io","plural":"redises","kind":"Redis","authField":"spec.password"}
+- {"group":"etcd.database.coreos.com","plural":"etcdclusters","kind":"EtcdCluster"}
+- {"group":"quorate.io","plural":"redises","kind":"Redis"}
 - {"group":"quorate.io","plural":"postgreses","kind":"Postgres"}
 - {"group":"mysql.oracle.com","plural":"mysqlclusters","kind":"Cluster"}
 - {"group":"quorate.io","plural":"mongodbs","kind":"MongoDB"}
-- {"group":"quorate.io","plural":"zookeepers","kind":"ZooKeeper","authField":"spec.password"}
-- {"group":"quorate.io","plural":"kafkas","kind":"Kafka","authField":"spec.users"}
+- {"group":"quorate.io","plural":"zookeepers","kind":"ZooKeeper"}
+- {"group":"quorate.io","plural":"kafkas","kind":"Kafka"}
 - {"group":"quorate.io","plural":"cassandras","kind":"Cassandra"}
-- {"group":"quorate.io","plural":"nats","kind":"Nats","authField":"spec.password"}
+- {"group":"quorate.io","plural":"nats","kind":"Nats"}
 - {"group":"quorate.io","plural":"apps","kind":"App"}
 {{- end }}
 {{- define "quorate.console.engineRules" }}

@@ -1,19 +1,15 @@
 {{- $policies := .Values.policies | default dict }}
 {{- $refusals := list }}
 {{- if $policies.requireTls }}
-{{- $refusals = append $refusals (list "object.kind != 'App' && !has(SPEC.tls) && !has(SPEC.sslSecret) && !SPEC.?TLS.?static.?member.?serverSecret.hasValue()" "policies.requireTls: clusters must use TLS. Set spec.tls: {}") }}
+{{- $refusals = append $refusals (list "SPEC.?allowUnencrypted.orValue(false)" "policies.requireTls: clusters must use TLS. Remove spec.allowUnencrypted" "!has(SPEC.tls)") }}
+{{- $refusals = append $refusals (list "object.kind in ['EtcdCluster', 'Cluster'] && !has(SPEC.tls) && !has(SPEC.sslSecret) && !SPEC.?TLS.?static.?member.?serverSecret.hasValue()" "policies.requireTls: clusters must use TLS. Set spec.tls: {}") }}
 {{- $refusals = append $refusals (list "SPEC.?tls.?allowPlaintext.orValue(false)" "policies.requireTls: clients must use TLS. Remove spec.tls.allowPlaintext") }}
 {{- $refusals = append $refusals (list "has(SPEC.listeners) && SPEC.listeners.exists(l, !l.tls)" "policies.requireTls: clients must use TLS. Set tls: true in spec.listeners") }}
 {{- end }}
 {{- if $policies.requireAuthentication }}
-{{- $refusals = append $refusals (list "SPEC.?allowUnauthenticated.orValue(false)" "policies.requireAuthentication: clients must authenticate. Remove spec.allowUnauthenticated") }}
+{{- $refusals = append $refusals (list "SPEC.?allowUnauthenticated.orValue(false)" "policies.requireAuthentication: clients must authenticate. Remove spec.allowUnauthenticated" "!has(SPEC.password) && !has(SPEC.users)") }}
 {{- $refusals = append $refusals (list "has(SPEC.listeners) && SPEC.listeners.exists(l, l.authentication == 'none')" "policies.requireAuthentication: clients must authenticate. Choose another authentication in spec.listeners") }}
-{{- range include "quorate.clusterKinds" . | fromYamlArray }}
-{{- if .authField }}
-{{- $isOpen := printf "object.kind == '%s' && !has(%s) && !SPEC.?TLS.?static.?operatorSecret.hasValue()" .kind (replace "spec" "SPEC" .authField) }}
-{{- $refusals = append $refusals (list $isOpen (printf "policies.requireAuthentication: clients must authenticate. Set %s" .authField)) }}
-{{- end }}
-{{- end }}
+{{- $refusals = append $refusals (list "object.kind == 'EtcdCluster' && !has(SPEC.password) && !SPEC.?TLS.?static.?operatorSecret.hasValue()" "policies.requireAuthentication: clients must authenticate. Set spec.password") }}
 {{- end }}
 {{- if $policies.forbidHostNetwork }}
 {{- $refusals = append $refusals (list "SPEC.?hostNetwork.orValue(false)" "policies.forbidHostNetwork: members may not use the node's network. Remove spec.hostNetwork") }}
@@ -41,12 +37,12 @@
       expression: {{ printf "(%s).filter(i, !(i in variables.imagesBefore) && !%s.exists(p, i.startsWith(p)))" (include "quorate.imagesIn" "object.spec") (toJson .) | quote }}
     {{- end }}
   validations:
-    # Quorate builds pods from these copies of earlier specs, so forging one would get round every rule.
+    # Quorate builds pods from these copies of earlier specs and defaults, so forging one would get round every rule.
     - expression: >-
-        ['quorate.io/accepted-spec', 'quorate.io/rollout'].all(a, !object.metadata.?annotations[?a].hasValue()
+        ['quorate.io/accepted-spec', 'quorate.io/rollout', 'quorate.io/defaults'].all(a, !object.metadata.?annotations[?a].hasValue()
         || (oldObject != null && oldObject.metadata.?annotations[?a].orValue('') == object.metadata.annotations[a]))
         || authorizer.group('').resource('pods').namespace(request.namespace).check('create').allowed()
-      message: "policies: only Quorate writes the annotations quorate.io/accepted-spec and quorate.io/rollout. Remove them from your manifest"
+      message: "policies: only Quorate writes the annotations quorate.io/accepted-spec, quorate.io/rollout and quorate.io/defaults. Remove them from your manifest"
     {{- range $refusals }}
     {{- include "quorate.refusal" . | nindent 4 }}
     {{- end }}

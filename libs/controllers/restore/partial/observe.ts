@@ -8,6 +8,7 @@ import { type RestoreSpec, restoreSpec, restoreType } from '../../../members/bac
 import { sizeOfPvc, volumeOfPvc } from '../../../members/backup/traits.ts';
 import { answer } from '../../../members/facts/answer.ts';
 import { timeOf } from '../../../members/facts/time.ts';
+import { withArchive } from '../../../members/spec/backup.ts';
 import { prefixOf, type WithTenants } from '../../../members/spec/tenants.ts';
 import { dataVolume } from '../../../members/spec/volumes.ts';
 import { readAs } from '../../../members/state/annotation.ts';
@@ -230,7 +231,7 @@ async function targetOf(
       members,
       isAvailable: isAvailable(cluster),
       isFollowing: state.state === 'recorded' && isFollowing(state.notes.source),
-      hasArchive: Object(cluster['spec']).backup?.continuous === true,
+      hasArchive: withArchive(Object(cluster['spec']).backup)?.continuous === true,
       ...(sizes.length > 0 && { volume: { bytes: Math.min(...sizes), maxBytes: bytesOf(max) } }),
     }
   );

@@ -2,13 +2,13 @@ import {
   type Decided,
   deletePod,
   failoverSteps,
-  isStrict,
   keepPvc,
   recordState,
   reportOf,
   type Situation,
   type Step,
 } from '../../../sdk/internal/plan.ts';
+import { requiresReplica } from '../durability.ts';
 import { hasAllData } from '../facts.ts';
 import { postgresStep } from '../steps/builder.ts';
 import type { FinalSync } from '../steps/index.ts';
@@ -170,7 +170,7 @@ export const upgradeSwitchover: Situation<World> = {
         ],
         steps: [postgresStep('release', { subject: successor.name, why, args: processOf(successor) })],
         // With `spec.durability: strict`, runbook.ts gives the role label later, once commits wait for a replica.
-        isWithheld: isStrict(world.spec),
+        isWithheld: requiresReplica(world),
       }),
       requeueAfterMs: 50,
     };

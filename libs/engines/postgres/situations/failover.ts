@@ -4,7 +4,6 @@ import {
   failoverSteps,
   isAboutToReturn,
   isFrozen,
-  isStrict,
   labels,
   lastContact,
   roleCommands,
@@ -16,6 +15,7 @@ import {
   whyUnfit,
   withDoubtfulDisks,
 } from '../../../sdk/internal/plan.ts';
+import { requiresReplica } from '../durability.ts';
 import { awaitedStandby, isAhead, type Position } from '../facts.ts';
 import { pausePoolers, routePoolers } from '../pooler/plan.ts';
 import { roles } from '../rules.ts';
@@ -313,7 +313,7 @@ function promotionOf(
   const names = (others.length > 0 ? others : spare).map(({ name }) => name).sort();
   // The new `synchronous_standby_names`. With `spec.durability: strict` and no replica, a placeholder makes commits wait.
   const confirming =
-    names.length === 0 && isStrict(world.spec)
+    names.length === 0 && requiresReplica(world)
       ? awaitedStandby
       : { count: requiredAcks(template.members, names), names };
   return {

@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
-import { endsSoon, isStrict, isTerminating, type Situation, updatePod } from '../../../sdk/internal/plan.ts';
+import { endsSoon, isTerminating, type Situation, updatePod } from '../../../sdk/internal/plan.ts';
 import { ownRole } from '../account.ts';
+import { requiresReplica } from '../durability.ts';
 import { fencingStandbys, type ServerFact } from '../facts.ts';
 import { postgresStep } from '../steps/builder.ts';
 import {
@@ -120,7 +121,7 @@ export const syncStandbysChanged: Situation<World> = {
     const hasTooFewReplicas = count < present.count && names.length < present.count;
     if (hasTooFewReplicas && !isAwaited && !mustUnfence) return undefined;
     const who =
-      names.length > 0 ? `${count} of ${names.join(', ')}` : `${isStrict(world.spec) ? 'a' : 'no'} replica`;
+      names.length > 0 ? `${count} of ${names.join(', ')}` : `${requiresReplica(world) ? 'a' : 'no'} replica`;
     const why = `synchronous replication: commits on ${primary.name} wait for ${who}`;
     const steps = setSyncStandbys(world, primary, names, why);
     return steps.length === 0 ? undefined : { message: why, steps, requeueAfterMs: 300 };

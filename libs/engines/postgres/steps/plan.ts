@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
-import { isStrict, memberHost, recordState, type Step } from '../../../sdk/internal/plan.ts';
+import { memberHost, recordState, type Step } from '../../../sdk/internal/plan.ts';
+import { requiresReplica } from '../durability.ts';
 import type { Position, SyncStandbys } from '../facts.ts';
 import { awaitedStandby, fencingStandbys } from '../facts.ts';
 import {
@@ -160,7 +161,7 @@ export function setSyncStandbys(world: World, primary: Responding, names: string
   const { notes, template } = world;
   const leader = notes?.leader;
   if (!leader) return [];
-  if (names.length === 0 && isStrict(world.spec)) return requireStandby(primary);
+  if (names.length === 0 && requiresReplica(world)) return requireStandby(primary);
   const wanted: SyncStandbys = { count: requiredAcks(template.members, names), names: names.toSorted() };
   const recorded = syncStandbysOf(leader);
   const present = primary.report.confirming;

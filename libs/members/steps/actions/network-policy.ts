@@ -1,10 +1,13 @@
 import { resourceTypeOf } from '../../../kube/definition.ts';
-import { controllerOf, type KubeObject, resourceTypes } from '../../../kube/object.ts';
+import { type LabelSelector, type LabelSet, requirementsOf, selects } from '../../../kube/label-selector.ts';
+import { controllerOf, type KubeObject, labels, resourceTypes } from '../../../kube/object.ts';
 import type { ActContext, Answer, ObserveContext, StepAction } from '../../../reconciler/contract.ts';
 import { answer } from '../../facts/answer.ts';
 import type { Facts, NetworkPolicyFact } from '../../facts/facts.ts';
 import { egressPolicyName } from '../../inert/egress.ts';
+import { memberName } from '../../names.ts';
 import { madeForAnnotation } from '../../objects/made-with.ts';
+import { ownLabels } from '../../objects/owned.ts';
 import type { Rules } from '../../rules.ts';
 import { sharedOf } from '../../spec/cluster-fields.ts';
 import { applyObject, deleteObject } from './objects.ts';
@@ -17,11 +20,52 @@ const policyAnnotation = 'quorate.io/network-policy';
 export async function readNetworkPolicy(
   rules: Rules,
   context: ObserveContext,
-): Promise<{ networkPolicy?: Answer<NetworkPolicyFact | null> }> {
+): Promise<Pick<Facts, 'networkPolicy' | 'otherPolicies'>> {
   const { resource } = context;
-  const isAsked = sharedOf(rules.resource.spec, resource?.['spec']).networkPolicy !== undefined;
-  if (!isAsked && resource?.metadata.annotations?.[policyAnnotation] === undefined) return {};
-  return { networkPolicy: await readPolicy(context.key.name, context) };
+  const asked = sharedOf(rules.resource.spec, resource?.['spec']).networkPolicy;
+  if (!asked && resource?.metadata.annotations?.[policyAnnotation] === undefined) return {};
+  const [networkPolicy, otherPolicies] = await Promise.all([
+    readPolicy(context.key.name, context),
+    asked?.defaultClients && answer(() => otherPoliciesOf(rules, context)),
+  ]);
+  return { networkPolicy, ...(otherPolicies && { otherPolicies }) };
+}
+
+async function otherPoliciesOf(
+  rules: Rules,
+  { key, kube, resource, signal }: ObserveContext,
+): Promise<string[]> {
+  const { pod, inheritedMetadata } = Object(resource?.['spec']) as Record<
+    string,
+    { labels?: LabelSet } | undefined
+  >;
+  const ofMembers = {
+    ...inheritedMetadata?.labels,
+    ...{
+      'app.kubernetes.io/name': key.engine,
+      'app.kubernetes.io/instance': key.name,
+      'app.kubernetes.io/component': 'member',
+    },
+    ...pod?.labels,
+    ...ownLabels(rules, key, key.name),
+  };
+  // Members differ in these, so a policy that asks for any value of them may select one.
+  const ofFirst = Object.keys(ownLabels(rules, key, memberName(key.name, rules.firstNumber)));
+  const ownToMember = [labels.role, labels.group, ...ofFirst.filter((label) => !(label in ofMembers))];
+  const notOurs = { namespace: key.namespace, labels: { [labels.engine]: false }, signal };
+  const { items } = await kube.list(resourceTypes.networkPolicy, notOurs);
+  const restrictsMembers = ({ spec }: KubeObject): boolean => {
+    const { podSelector = {}, policyTypes = ['Ingress'] } = spec as {
+      podSelector?: LabelSelector;
+      policyTypes?: string[];
+    };
+    const matchExpressions = requirementsOf(podSelector).filter((each) => !ownToMember.includes(each.key));
+    return policyTypes.includes('Ingress') && selects({ matchExpressions }, ofMembers);
+  };
+  return items
+    .filter(restrictsMembers)
+    .map(({ metadata }) => metadata.name)
+    .sort();
 }
 
 export const readEgressPolicy = async (context: ObserveContext): Promise<Pick<Facts, 'egressPolicy'>> => ({

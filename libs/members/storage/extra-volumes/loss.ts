@@ -2,8 +2,7 @@ import { isFinished, isKept, type PodFact } from '../../facts/facts.ts';
 import { extraPvcOf, extraPvcsOf } from '../../facts/volumes.ts';
 import type { Cause } from '../../feature.ts';
 import { commits } from '../../health/model.ts';
-import { defaultKeep } from '../../objects/pvc.ts';
-import { durationMs } from '../../spec/duration.ts';
+import { setAsideMs } from '../../objects/pvc.ts';
 import { deletePvc, deleteUnused } from '../../steps/plan.ts';
 import {
   type Choice,
@@ -70,7 +69,7 @@ export function volumeLost(world: World): Choice | undefined {
   );
   if (!claim || rules.isGapless || !notes || (notes.formed && !commits(world))) return undefined;
   const why = `its member has lost the volume ${claim.lacks?.join(', ')}`;
-  const untilMs = nowMs + (durationMs(template.keepAfterDelete ?? defaultKeep) ?? 0);
+  const untilMs = nowMs + setAsideMs(template.keepAfterDelete);
   // Before the cluster has formed, the PVC is deleted: no client has written yet, and the initial members need their PVCs' names.
   const step = notes.formed
     ? keepPvc(claim, untilMs, why, true)

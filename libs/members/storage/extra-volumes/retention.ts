@@ -3,9 +3,8 @@ import type { Step } from '../../../reconciler/contract.ts';
 import type { Facts, PvcFact, VolumeFact } from '../../facts/facts.ts';
 import { extraPvcsOf } from '../../facts/volumes.ts';
 import { pvcMadeFor } from '../../objects/made-with.ts';
-import { afterDelete, defaultKeep } from '../../objects/pvc.ts';
+import { afterDelete, setAsideMs } from '../../objects/pvc.ts';
 import { waitsInVain } from '../../objects/snapshot-source.ts';
-import { durationMs } from '../../spec/duration.ts';
 import { isSameAmount } from '../../spec/quantity.ts';
 import { sharedStep } from '../../steps/builder.ts';
 import { byName, numberIn, podOf, type World } from '../../world.ts';
@@ -89,7 +88,7 @@ function leftAlone(volume: VolumeFact, nowMs: number, world: World | undefined):
     return keepUntilMs !== null && keepUntilMs <= nowMs
       ? [deleteVolume(volume, 'its retention has expired')]
       : [];
-  const keepMs = durationMs(volume.afterDelete?.keep ?? '') ?? durationMs(defaultKeep) ?? 0;
+  const keepMs = setAsideMs(volume.afterDelete?.keep);
   return [keepPvc(volume, nowMs + keepMs, why, true)];
 }
 

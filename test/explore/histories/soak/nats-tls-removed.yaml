@@ -1,5 +1,5 @@
 about: Removing TLS needs a restart of all members. The command in Blocked does that.
 engine: nats
 steps:
-  - { do: edit, spec: { tls: null } }
+  - { do: edit, spec: { allowUnencrypted: true } }
   - { do: settle }

@@ -1,6 +1,6 @@
 about: tls.secret does not exist. Clients have no TLS, and SpecApplied is true.
 engine: postgres
-start: { tls: null }
+start: { allowUnencrypted: true }
 steps:
-  - { do: edit, spec: { tls: { secret: missing } }, bad: true }
+  - { do: edit, spec: { allowUnencrypted: null, tls: { secret: missing } }, bad: true }
   - { do: watch }

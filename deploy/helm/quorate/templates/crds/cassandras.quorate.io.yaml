@@ -42,7 +42,6 @@ spec:
               type: object
               properties:
                 version:
-                  default: 5.0.9
                   description: Cassandra version, e.g. "5.0.9".
                   type: string
                   pattern: ^(4\.1|([5-9]|[1-9][0-9]+)\.[0-9]+)\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$
@@ -100,8 +99,9 @@ spec:
                       type: string
                       minLength: 1
                     keepAfterDelete:
-                      description: How long PVCs are retained after the cluster is deleted, e.g. "12h". Defaults to one day. 0
-                        deletes them immediately. A cluster recreated within that time gets its data back.
+                      description: 'How long PVCs are retained after the cluster is deleted, e.g. "12h". Defaults to "forever":
+                        until you delete them. 0 deletes them immediately. A cluster recreated within that
+                        time gets its data back.'
                       x-kubernetes-int-or-string: true
                     log:
                       description: A second PVC for each member, for its commit log. Adding or removing it restarts the members one
@@ -252,7 +252,8 @@ spec:
                     can reappear if repairs are further apart than gc_grace_seconds (ten days).
                   x-kubernetes-int-or-string: true
                 tls:
-                  description: Enables TLS between members and for clients. Certificates are issued and renewed automatically.
+                  description: TLS between members and for clients. Certificates are issued and renewed automatically. A new
+                    cluster gets it, unless allowUnencrypted is true.
                   type: object
                   properties:
                     issuerRef:
@@ -288,7 +289,8 @@ spec:
                         maxLength: 253
                         pattern: ^(\*\.)?([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?\.)*[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
                     allowPlaintext:
-                      description: Also accepts clients without TLS. The binding Secrets still direct applications to TLS.
+                      description: Also accepts clients without TLS. The binding Secrets still direct applications to TLS. A
+                        database with one port for both serves only plaintext there.
                       type: boolean
                     clientGracePeriod:
                       description: 'When TLS is enabled on a running cluster: how long plaintext clients are still accepted after
@@ -537,8 +539,9 @@ spec:
                           maximum: 128
                           format: int32
                     recover:
+                      default: true
                       description: A new cluster starts from the newest backup of its kind, namespace and name at this destination.
-                        It starts empty only if there is none.
+                        It starts empty only if there is none. With false, it always starts empty.
                       type: boolean
                     drill:
                       description: Interval between restore tests. Each restores the latest backup into a temporary cluster, replays
@@ -814,17 +817,26 @@ spec:
                       additionalProperties:
                         type: string
                 networkPolicy:
-                  description: Creates a NetworkPolicy that restricts the peer and admin ports to the members and Quorate.
+                  description: The NetworkPolicy that restricts the peer and admin ports to the members and Quorate. A new
+                    cluster gets one, unless allowOpenPorts is true.
                   type: object
                   properties:
                     clients:
-                      description: Who may reach the client port, as "from" in a NetworkPolicy. If unset, anyone may. An empty list
-                        admits no client.
+                      description: Who may reach the client port, as "from" in a NetworkPolicy. If unset, defaultClients decides. An
+                        empty list admits no client.
                       type: array
                       items:
                         type: object
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
+                    defaultClients:
+                      description: "Without clients: who may reach the client port and the sidecars' ports. While another
+                        NetworkPolicy selects the members, only that one admits clients. If unset, anyone may
+                        reach the client port."
+                      type: string
+                      enum:
+                        - Anyone
+                        - Namespace
                     istioAmbient:
                       description: Admits the clients to the tunnel of Istio's ambient mode, and its kubelet probes. The tunnel
                         reaches every port, so add an AuthorizationPolicy.
@@ -902,7 +914,8 @@ spec:
                     - AllowDowntime
                 durability:
                   description: With "strict", a write is acknowledged only once it is synced on more than one member, as far as
-                    the database can. The condition Durable reports the result.
+                    the database can. A new cluster gets "strict" if its database does not sync by itself.
+                    "default" is the same as allowWriteLoss.
                   type: string
                   enum:
                     - default
@@ -939,6 +952,19 @@ spec:
                       type: string
                   required:
                     - windows
+                allowUnencrypted:
+                  description: "Members and clients use no TLS: whoever sees the traffic can read the data."
+                  type: boolean
+                allowWriteLoss:
+                  description: A write is acknowledged before it is synced on more than one member. A power loss or a lost
+                    volume can lose it.
+                  type: boolean
+                allowOpenPorts:
+                  description: "Quorate creates no NetworkPolicy: any pod reaches the peer and admin ports."
+                  type: boolean
+                allowUnencryptedBackups:
+                  description: "Backups go to the bucket without backup.encryption: whoever reads the bucket reads the data."
+                  type: boolean
             status:
 {{- if .Values.crds.initialStatus }}
               default: { observedGeneration: -1 }
@@ -1146,6 +1172,11 @@ spec:
                     required:
                       - reason
                       - class
+                risks:
+                  description: The unsafe choices of the spec, and a missing backup. The condition Protected names their fields.
+                  type: array
+                  items:
+                    type: string
                 topology:
                   description: Role, replication state and volume use of each member.
                   type: array

@@ -50,7 +50,6 @@ spec:
                   maximum: 9
                   format: int32
                 version:
-                  default: 8.4.11
                   description: MySQL version, e.g. "8.4.11".
                   type: string
                   pattern: ^[0-9]+\.[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$
@@ -176,7 +175,8 @@ spec:
                   required:
                     - name
                 tls:
-                  description: Enables TLS between members and for clients. Certificates are issued and renewed automatically.
+                  description: TLS between members and for clients. Certificates are issued and renewed automatically. A new
+                    cluster gets it, unless allowUnencrypted is true.
                   type: object
                   properties:
                     issuerRef:
@@ -212,7 +212,8 @@ spec:
                         maxLength: 253
                         pattern: ^(\*\.)?([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?\.)*[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
                     allowPlaintext:
-                      description: Also accepts clients without TLS. The binding Secrets still direct applications to TLS.
+                      description: Also accepts clients without TLS. The binding Secrets still direct applications to TLS. A
+                        database with one port for both serves only plaintext there.
                       type: boolean
                     clientGracePeriod:
                       description: 'When TLS is enabled on a running cluster: how long plaintext clients are still accepted after
@@ -968,8 +969,9 @@ spec:
                           maximum: 128
                           format: int32
                     recover:
+                      default: true
                       description: A new cluster starts from the newest backup of its kind, namespace and name at this destination.
-                        It starts empty only if there is none.
+                        It starts empty only if there is none. With false, it always starts empty.
                       type: boolean
                     drill:
                       description: Interval between restore tests. Each restores the latest backup into a temporary cluster, replays
@@ -999,9 +1001,8 @@ spec:
                         required:
                           - query
                     continuous:
-                      default: false
                       description: Archives every write within seconds. This enables point-in-time recovery (PITR) with a Restore's
-                        "at".
+                        "at". On by default if backups are scheduled, and go to a bucket.
                       type: boolean
                     type:
                       description: 'Backup type, if the database has several. Its page names the default. A physical backup copies
@@ -1031,8 +1032,9 @@ spec:
                       type: string
                       pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
                     keepAfterDelete:
-                      description: How long PVCs are retained after the cluster is deleted, e.g. "12h". Defaults to one day. 0
-                        deletes them immediately. A cluster recreated within that time gets its data back.
+                      description: 'How long PVCs are retained after the cluster is deleted, e.g. "12h". Defaults to "forever":
+                        until you delete them. 0 deletes them immediately. A cluster recreated within that
+                        time gets its data back.'
                       x-kubernetes-int-or-string: true
                     log:
                       description: A second PVC for each member, for its binlog. Adding or removing it restarts the members one at a
@@ -1280,17 +1282,26 @@ spec:
                       additionalProperties:
                         type: string
                 networkPolicy:
-                  description: Creates a NetworkPolicy that restricts the peer and admin ports to the members and Quorate.
+                  description: The NetworkPolicy that restricts the peer and admin ports to the members and Quorate. A new
+                    cluster gets one, unless allowOpenPorts is true.
                   type: object
                   properties:
                     clients:
-                      description: Who may reach the client port, as "from" in a NetworkPolicy. If unset, anyone may. An empty list
-                        admits no client.
+                      description: Who may reach the client port, as "from" in a NetworkPolicy. If unset, defaultClients decides. An
+                        empty list admits no client.
                       type: array
                       items:
                         type: object
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
+                    defaultClients:
+                      description: "Without clients: who may reach the client port and the sidecars' ports. While another
+                        NetworkPolicy selects the members, only that one admits clients. If unset, anyone may
+                        reach the client port."
+                      type: string
+                      enum:
+                        - Anyone
+                        - Namespace
                     istioAmbient:
                       description: Admits the clients to the tunnel of Istio's ambient mode, and its kubelet probes. The tunnel
                         reaches every port, so add an AuthorizationPolicy.
@@ -1368,7 +1379,8 @@ spec:
                     - AllowDowntime
                 durability:
                   description: With "strict", a write is acknowledged only once it is synced on more than one member, as far as
-                    the database can. The condition Durable reports the result.
+                    the database can. A new cluster gets "strict" if its database does not sync by itself.
+                    "default" is the same as allowWriteLoss.
                   type: string
                   enum:
                     - default
@@ -1405,6 +1417,18 @@ spec:
                       type: string
                   required:
                     - windows
+                allowUnencrypted:
+                  description: "Members and clients use no TLS: whoever sees the traffic can read the data."
+                  type: boolean
+                allowOpenPorts:
+                  description: "Quorate creates no NetworkPolicy: any pod reaches the peer and admin ports."
+                  type: boolean
+                allowUnencryptedBackups:
+                  description: "Backups go to the bucket without backup.encryption: whoever reads the bucket reads the data."
+                  type: boolean
+                allowUnencryptedSource:
+                  description: Connects to a source outside Kubernetes without TLS, and so without verifying it.
+                  type: boolean
               x-kubernetes-preserve-unknown-fields: true
             status:
 {{- if .Values.crds.initialStatus }}
@@ -1613,6 +1637,11 @@ spec:
                     required:
                       - reason
                       - class
+                risks:
+                  description: The unsafe choices of the spec, and a missing backup. The condition Protected names their fields.
+                  type: array
+                  items:
+                    type: string
                 topology:
                   description: Role, replication state and volume use of each member.
                   type: array

@@ -1,0 +1,156 @@
+import { z } from 'zod';
+import type { Protection } from '../../reconciler/protection.ts';
+import type { ClusterBackup } from './backup.ts';
+import type { SourceSpec } from './source.ts';
+
+/** The protections that kinds share. A kind lists its own, and libs/controllers/defaults writes them into each spec. Pure. */
+
+interface Asked {
+  password?: object | undefined;
+  tls?: object | undefined;
+  durability?: string | undefined;
+  networkPolicy?: object | undefined;
+  persistence?: boolean | undefined;
+  backup?: ClusterBackup | undefined;
+  source?: SourceSpec | undefined;
+}
+
+/** The clients of an adopted database keep their settings, and only the user knows those. */
+const unlessAdopted =
+  (value: object) =>
+  ({ source }: Asked): object | undefined =>
+    source?.adopt ? undefined : value;
+
+const login: Protection<Asked> = {
+  name: 'login',
+  risk: 'no login',
+  field: 'password',
+  waiver: {
+    field: 'allowUnauthenticated',
+    value: true,
+    description: 'Clients need no login: whoever reaches the client port can read and delete all data.',
+  },
+  isOn: ({ password }) => password !== undefined,
+  defaultValue: unlessAdopted({}),
+};
+
+const encryption: Protection<Asked> = {
+  name: 'tls',
+  risk: 'no TLS',
+  field: 'tls',
+  waiver: {
+    field: 'allowUnencrypted',
+    value: true,
+    description: 'Members and clients use no TLS: whoever sees the traffic can read the data.',
+  },
+  isOn: ({ tls }) => tls !== undefined,
+  defaultValue: unlessAdopted({}),
+};
+
+const syncedWrites: Protection<Asked> = {
+  name: 'durability',
+  risk: 'writes can be lost',
+  field: 'durability',
+  waiver: {
+    field: 'allowWriteLoss',
+    value: true,
+    description:
+      'A write is acknowledged before it is synced on more than one member. A power loss or a lost volume can lose it.',
+  },
+  isOn: ({ durability }) => durability === 'strict',
+  isDeclined: ({ durability }) => durability === 'default',
+  defaultValue: () => 'strict',
+};
+
+const closedPorts: Protection<Asked> = {
+  name: 'networkPolicy',
+  risk: 'open ports',
+  field: 'networkPolicy',
+  waiver: {
+    field: 'allowOpenPorts',
+    value: true,
+    description: 'Quorate creates no NetworkPolicy: any pod reaches the peer and admin ports.',
+  },
+  isOn: ({ networkPolicy }) => networkPolicy !== undefined,
+  defaultValue: () => ({ defaultClients: 'Anyone' }),
+};
+
+const volumes: Protection<Asked & { storage?: object | undefined }> = {
+  name: 'volumes',
+  risk: 'no volumes',
+  field: 'storage',
+  waiver: {
+    field: 'persistence',
+    value: false,
+    description: 'With false, the members have no PVCs: the data is lost with their pods.',
+  },
+  isOn: ({ storage }) => storage !== undefined,
+  defaultValue: () => undefined,
+  isFixed: true,
+};
+
+const encryptedBackups: Protection<Asked> = {
+  name: 'backupEncryption',
+  risk: 'unencrypted backups',
+  field: 'backup.encryption',
+  waiver: {
+    field: 'allowUnencryptedBackups',
+    value: true,
+    description:
+      'Backups go to the bucket without backup.encryption: whoever reads the bucket reads the data.',
+  },
+  isOn: ({ backup }) => backup?.encryption !== undefined,
+  // A generated key would be lost with the cluster.
+  defaultValue: () => undefined,
+  appliesTo: ({ backup }) => backup?.to !== undefined && !backup.to.claim,
+};
+
+const isService = (host: string): boolean => /^[^.:]+$|\.svc(\.|$)/.test(host);
+
+const verifiedSource: Protection<Asked> = {
+  name: 'sourceTls',
+  risk: 'unverified source',
+  field: 'source.tls',
+  waiver: {
+    field: 'allowUnencryptedSource',
+    value: true,
+    description: 'Connects to a source outside Kubernetes without TLS, and so without verifying it.',
+  },
+  isOn: ({ source }) => source?.tls === true,
+  isDeclined: ({ source }) => source?.tls === false,
+  defaultValue: () => undefined,
+  appliesTo: ({ source }) => source?.host !== undefined && !source.adopt && !isService(source.host),
+};
+
+export const protections = {
+  login,
+  encryption,
+  syncedWrites,
+  closedPorts,
+  volumes,
+  encryptedBackups,
+  verifiedSource,
+};
+
+const hasWaiver = ({ waiver }: Protection, spec: object): boolean =>
+  (spec as Record<string, unknown>)[waiver.field] === waiver.value;
+
+export const isWaived = (protection: Protection, spec: object): boolean =>
+  hasWaiver(protection, spec) || protection.isDeclined?.(spec) === true;
+
+export const applies = (protection: Protection, spec: object): boolean =>
+  protection.appliesTo?.(spec) ?? true;
+
+/** Adds the waivers to a kind's spec. A spec that asks for a protection and also waives it is invalid. */
+export function withWaivers<Spec extends z.ZodType>(spec: Spec, all: readonly Protection[]): Spec {
+  if (!(spec instanceof z.ZodObject)) return spec;
+  const fields = all
+    .filter(({ waiver }) => !(waiver.field in spec.shape))
+    .map(({ waiver }) => [waiver.field, z.boolean().optional().describe(waiver.description)]);
+  return spec.safeExtend(Object.fromEntries(fields) as z.ZodRawShape).superRefine((given, context) => {
+    for (const protection of all.filter((each) => each.isOn(given) && hasWaiver(each, given))) {
+      const message = `contradicts spec.${protection.field}: remove one of the two`;
+      context.addIssue({ code: 'custom', path: [protection.waiver.field], message });
+    }
+  }) as unknown as Spec;
+}
