@@ -1074,6 +1074,9 @@ spec:
                 allowOpenPorts:
                   description: "Quorate creates no NetworkPolicy: any pod reaches the peer and admin ports."
                   type: boolean
+                allowAnyClient:
+                  description: The NetworkPolicy admits any pod to the client port, whatever other policies say.
+                  type: boolean
                 allowUnencryptedBackups:
                   description: "Backups go to the bucket without backup.encryption: whoever reads the bucket reads the data."
                   type: boolean
@@ -4687,6 +4690,9 @@ spec:
                   type: boolean
                 allowOpenPorts:
                   description: "Quorate creates no NetworkPolicy: any pod reaches the peer and admin ports."
+                  type: boolean
+                allowAnyClient:
+                  description: The NetworkPolicy admits any pod to the client port, whatever other policies say.
                   type: boolean
                 persistence:
                   description: "With false, the members have no PVCs: the data is lost with their pods."

@@ -79,8 +79,7 @@ function clusterOf(name: Simulated, more: object = {}) {
     },
     async applyAgain() {
       const { metadata, ...rest } = await cluster.delete();
-      const { namespace, name: same, uid } = metadata;
-      const again = { namespace, name: same, uid: `${uid}-again`, annotations: {} };
+      const again = { namespace: 'default', name: 'example', uid: `${metadata.uid}-again`, annotations: {} };
       kube.put(type, { ...rest, metadata: again, spec: structuredClone(manifest) });
     },
   };
@@ -213,6 +212,28 @@ test("a protection that the user adds replaces Quorate's waiver, and then stays 
   cluster.replace();
   await cluster.reconcile();
   assert.deepEqual(cluster.spec()['tls'], { allowPlaintext: true });
+});
+
+test('a manifest that gains `tls: {}` ends the plaintext that the older kinds admit, for good', async () => {
+  const cluster = clusterOf('mysql');
+  await cluster.reconcile();
+  const applying = (spec: object) => ({
+    'kubectl.kubernetes.io/last-applied-configuration': JSON.stringify({ spec }),
+  });
+  await cluster.patch({ tls: {} }, applying({ tls: {} }));
+  await cluster.reconcile();
+  assert.deepEqual(cluster.spec()['tls'], {});
+  await cluster.patch({ tls: null }, applying({}));
+  await cluster.reconcile();
+  assert.deepEqual(cluster.spec()['tls'], {});
+});
+
+test('a policy that names no clients does not open a new cluster without a login, nor close an old one', async () => {
+  const [fresh, old] = [clusterOf('etcd', { networkPolicy: {} }), clusterOf('etcd', { networkPolicy: {} })];
+  await old.asBefore();
+  assert.equal(conditionOf(await fresh.settle(), 'Open')?.status, 'False');
+  assert.equal(conditionOf(await old.settle(), 'Open')?.status, 'True');
+  assert.equal(old.spec()['allowAnyClient'], true);
 });
 
 test('a spec that asks for a protection and waives it is refused, and the cluster keeps it', async () => {

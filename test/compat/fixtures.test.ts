@@ -43,7 +43,9 @@ const [first = '', ...later] = releases;
 test('every release has left a recording, objects and a backup of each engine that it had', () => {
   for (const release of later)
     for (const kind of ['quorate', 'objects.json.gz', 'backup.tar.zst'] as const) {
-      const names = fixturesOf(kind).flatMap((each) => (each.release === release ? each.name : []));
+      const names = fixturesOf(kind).flatMap((each) =>
+        each.release === release ? each.name.replace('shortest-', '') : [],
+      );
       assert.deepEqual(
         engineNames.filter((name) => !names.includes(name)),
         [],
@@ -184,7 +186,13 @@ function adopted(fixture: Fixture, change: (resource: KubeObject, all: KubeObjec
   const names = { id: 'pass', traceId: 'trace', worker: 'test', wokenBy: [], digestKey: 'a key' };
   const pass = (): Promise<Decision> =>
     runReconcile({ engine, kube, key, scope: everything, now: () => last.nowMs, signal, ...names });
-  return { kube, pass, key, annotations: () => kube.kept(type)[0]?.metadata.annotations ?? {} };
+  return {
+    kube,
+    pass,
+    key,
+    resource: () => kube.kept(type)[0] ?? assert.fail(),
+    annotations: () => kube.kept(type)[0]?.metadata.annotations ?? {},
+  };
 }
 
 const conditionOf = ({ plan }: Decision, type: string) =>
@@ -208,6 +216,23 @@ describe('running clusters', () => {
           [],
         );
       }
+    });
+
+  for (const fixture of fixturesOf('objects.json.gz').filter(({ name }) => name.startsWith('shortest-')))
+    test(`${fixture.release} ${fixture.name}: it gets waivers and no protection, also after kubectl replace`, async () => {
+      const { pass, resource } = adopted(fixture);
+      const manifest = structuredClone(resource()['spec']) as object;
+      await pass();
+      const completed = structuredClone(resource()['spec']) as object;
+      const added = Object.keys(completed).filter((field) => !(field in manifest));
+      assert.ok(added.includes('allowOpenPorts'));
+      assert.deepEqual(
+        added.filter((field) => !/^(allow|persistence$)/.test(field)),
+        [],
+      );
+      Object.assign(resource(), { spec: manifest }).metadata.annotations = {};
+      await pass();
+      assert.deepEqual(resource()['spec'], completed);
     });
 
   test('a standby of 0.2.0 still follows its source', async () => {

@@ -56,6 +56,20 @@ export const withoutFilled = (spec: Fields, { filled }: Pick<ClusterDefaults, 'f
     .filter(([field, value]) => isDeepStrictEqual(valueAt(spec, field.split('.')), value))
     .reduce((rest, [field]) => withField(rest, field, null), spec);
 
+/** Step 1 for the spec as a user has edited it. `isApplied`: the manifest has this field, so it is the user's, whatever its value. */
+export function ownFields(
+  spec: Fields,
+  { filled }: ClusterDefaults,
+  isApplied: (path: string[]) => boolean,
+): Fields {
+  const left = Object.entries(filled).filter(([field]) => !isApplied(field.split('.')));
+  const own = withoutFilled(spec, { filled: Object.fromEntries(left) });
+  // An apply merges the manifest's `tls: {}` into Quorate's value.
+  const isMerged =
+    Object(filled['tls']).allowPlaintext && isApplied(['tls']) && !isApplied(['tls', 'allowPlaintext']);
+  return isMerged && own['tls'] ? withField(own, 'tls.allowPlaintext', null) : own;
+}
+
 /** Whether the spec leaves it open. */
 export const isUnstated = (protection: Protection, spec: Fields): boolean =>
   applies(protection, spec) && !protection.isOn(spec) && !isWaived(protection, spec);

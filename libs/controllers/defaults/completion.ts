@@ -10,8 +10,8 @@ import type { ActContext, Engine, ObserveContext } from '../../reconciler/contra
 import { sortedJson } from '../../reconciler/digest.ts';
 import { protectionsAnnotation } from '../../reconciler/protection.ts';
 import { exceededLimit } from '../../reconciler/spec-limits.ts';
-import { awaitsPreset } from '../preset/observe.ts';
-import { choicesIn, defaultsAnnotation, fill, formatDefaults, withoutFilled } from './complete.ts';
+import { appliedFieldsOf, awaitsPreset } from '../preset/observe.ts';
+import { choicesIn, defaultsAnnotation, fill, formatDefaults, ownFields, withoutFilled } from './complete.ts';
 import { type Inheritance, inheritanceOf, objectsOf } from './inherit.ts';
 
 /** Completes a cluster's spec and its accepted spec together. So the write is no edit, and needs no approval. */
@@ -87,9 +87,16 @@ function completeSpecs(
   const off = inherited.off.filter(
     (name) => !protections.some((each) => each.name === name && each.isOn(chosen)),
   );
-  const defaults = { off, filled: inherited.filled };
+  // A default may admit plaintext clients, but not where they have been refused.
+  const tlsOnly = accepted?.['tls'] && !Object(accepted['tls']).allowPlaintext ? { tls: {} } : {};
+  const defaults = { off, filled: { ...tlsOnly, ...inherited.filled } };
   const version = versionFor(database, inherited, chosen);
-  const { spec, filled } = fill(protections, withoutFilled(given, inherited), defaults, version);
+  const { spec, filled } = fill(
+    protections,
+    ownFields(given, inherited, appliedFieldsOf(resource)),
+    defaults,
+    version,
+  );
   const inForce = !accepted || isUnedited ? spec : fill(protections, accepted, defaults, version).spec;
   return {
     spec,

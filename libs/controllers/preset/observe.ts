@@ -104,19 +104,29 @@ function isField(schema: Schema, path: string[]): boolean {
 
 const lastApplied = 'kubectl.kubernetes.io/last-applied-configuration';
 
+/** Whether a `kubectl apply`, on the client's side or on the server's, has recorded writing this field of the spec. */
+export function appliedFieldsOf({ metadata }: KubeObject): (path: string[]) => boolean {
+  const { annotations, managedFields = [] } = metadata;
+  const applied = readAs(z.unknown(), annotations?.[lastApplied] ?? '');
+  const appliedOnServer = managedFields.filter((entry) => valueAt(entry, ['operation']) === 'Apply');
+  return (path) => {
+    const managed = ['fieldsV1', ...['spec', ...path].map((name) => `f:${name}`)];
+    return (
+      valueAt(applied, ['spec', ...path]) !== undefined ||
+      appliedOnServer.some((entry) => valueAt(entry, managed) !== undefined)
+    );
+  };
+}
+
 /**
  * The API server fills in defaults without marking them. A field counts as user-set if it differs from the earlier
  * Preset's value, or else from the default, or if an apply recorded writing it.
  */
 function ownFields({ spec }: ResourceDefinition, resource: KubeObject, before: Taken | null): string[] {
-  const { annotations, managedFields = [] } = resource.metadata;
   const schema = structuralSchemaOf(spec);
-  const applied = readAs(z.unknown(), annotations?.[lastApplied] ?? '');
-  const appliedOnServer = managedFields.filter((entry) => valueAt(entry, ['operation']) === 'Apply');
+  const isApplied = appliedFieldsOf(resource);
   const isOwn = ([path, value]: [string[], unknown]) => {
-    const managed = ['fieldsV1', ...['spec', ...path].map((name) => `f:${name}`)];
-    if (valueAt(applied, ['spec', ...path]) !== undefined) return true;
-    if (appliedOnServer.some((entry) => valueAt(entry, managed) !== undefined)) return true;
+    if (isApplied(path)) return true;
     const given = valueAt(before?.given, path);
     if (given !== undefined) return !isDeepStrictEqual(given, value);
     const defaults = along(schema, path).map((each, depth) => valueAt(each.default, path.slice(depth)));

@@ -103,5 +103,6 @@ export const appResource = ownKind({
     protections.volumes,
     // Quorate cannot give an unknown program a login.
     { ...protections.closedPorts, defaultValue: () => ({ defaultClients: 'Namespace' }) },
+    protections.namedClients,
   ],
 });

@@ -9,6 +9,8 @@ import type { EtcdSpec } from './resource.ts';
 const hasLogin = ({ password, TLS }: EtcdSpec): boolean =>
   password !== undefined || TLS?.static?.operatorSecret !== undefined;
 
+const defaultClients = (spec: EtcdSpec): string => (hasLogin(spec) ? 'Anyone' : 'Namespace');
+
 export const etcdProtections: Protection<EtcdSpec>[] = [
   { ...protections.login, isOn: hasLogin, isOffByDefault: true },
   {
@@ -18,8 +20,9 @@ export const etcdProtections: Protection<EtcdSpec>[] = [
   },
   {
     ...protections.closedPorts,
-    defaultValue: (spec) => ({ defaultClients: hasLogin(spec) ? 'Anyone' : 'Namespace' }),
+    defaultValue: (spec) => ({ defaultClients: defaultClients(spec) }),
   },
+  { ...protections.namedClients, defaultValue: defaultClients },
   {
     ...protections.volumes,
     isFixed: false,

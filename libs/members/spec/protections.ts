@@ -9,7 +9,7 @@ interface Asked {
   password?: object | undefined;
   tls?: object | undefined;
   durability?: string | undefined;
-  networkPolicy?: object | undefined;
+  networkPolicy?: { clients?: unknown; defaultClients?: unknown } | undefined;
   persistence?: boolean | undefined;
   backup?: ClusterBackup | undefined;
   source?: SourceSpec | undefined;
@@ -75,6 +75,21 @@ const closedPorts: Protection<Asked> = {
   defaultValue: () => ({ defaultClients: 'Anyone' }),
 };
 
+/** For a database without a login, whose manifest has a `networkPolicy` that names no clients. */
+const namedClients: Protection<Asked> = {
+  name: 'clients',
+  risk: 'client port open to all',
+  field: 'networkPolicy.defaultClients',
+  waiver: {
+    field: 'allowAnyClient',
+    value: true,
+    description: 'The NetworkPolicy admits any pod to the client port, whatever other policies say.',
+  },
+  isOn: ({ networkPolicy }) => (networkPolicy?.clients ?? networkPolicy?.defaultClients) !== undefined,
+  defaultValue: () => 'Namespace',
+  appliesTo: ({ networkPolicy }) => networkPolicy !== undefined,
+};
+
 const volumes: Protection<Asked & { storage?: object | undefined }> = {
   name: 'volumes',
   risk: 'no volumes',
@@ -127,6 +142,7 @@ export const protections = {
   encryption,
   syncedWrites,
   closedPorts,
+  namedClients,
   volumes,
   encryptedBackups,
   verifiedSource,

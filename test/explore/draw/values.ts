@@ -172,6 +172,7 @@ export function valuesFor(engine: Engine): Record<string, Values> {
     tls: { good: [{}, null] },
     // It contradicts a field of the start, or of another edit.
     allowUnencrypted: { bad: [true] },
+    allowAnyClient: { bad: [true] },
     'tls.secret': { bad: ['missing', 'own-tls'] },
     'tls.names': { good: [['db.example.com']], bad: [['not a name']] },
     'tls.allowPlaintext': { good: [true] },

@@ -817,6 +817,9 @@ spec:
                 allowOpenPorts:
                   description: "Quorate creates no NetworkPolicy: any pod reaches the peer and admin ports."
                   type: boolean
+                allowAnyClient:
+                  description: The NetworkPolicy admits any pod to the client port, whatever other policies say.
+                  type: boolean
                 allowUnencryptedBackups:
                   description: "Backups go to the bucket without backup.encryption: whoever reads the bucket reads the data."
                   type: boolean

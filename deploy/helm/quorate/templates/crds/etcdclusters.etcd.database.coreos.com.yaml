@@ -864,6 +864,9 @@ spec:
                 allowOpenPorts:
                   description: "Quorate creates no NetworkPolicy: any pod reaches the peer and admin ports."
                   type: boolean
+                allowAnyClient:
+                  description: The NetworkPolicy admits any pod to the client port, whatever other policies say.
+                  type: boolean
                 persistence:
                   description: "With false, the members have no PVCs: the data is lost with their pods."
                   type: boolean
