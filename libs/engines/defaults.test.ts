@@ -357,6 +357,19 @@ test("a restore in place from an old backup takes none of the cluster's protecti
   assert.deepEqual(cluster.spec(), before);
 });
 
+test("the default policy admits only the installation's scrapers to the metrics", async (t) => {
+  const cluster = clusterOf('etcd', { monitoring: {} });
+  const admitted = () =>
+    cluster.policy().ingress.filter(({ ports }: { ports?: { port: number }[] }) => ports?.[0]?.port === 2381);
+  await cluster.settle();
+  assert.deepEqual(admitted(), []);
+  const from = [{ namespaceSelector: { matchLabels: { team: 'monitoring' } } }];
+  t.after(() => delete process.env['QUORATE_SCRAPERS']);
+  process.env['QUORATE_SCRAPERS'] = JSON.stringify(from);
+  await cluster.settle();
+  assert.partialDeepStrictEqual(admitted(), [{ from }]);
+});
+
 test("the default policy admits the sidecars' ports, and leaves the clients to the namespace's own policies", async () => {
   const sidecars = [{ name: 'proxy', image: 'proxy:1', ports: [{ containerPort: 8404 }] }];
   const cluster = clusterOf('postgres', { pod: { sidecars } });

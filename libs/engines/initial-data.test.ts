@@ -63,6 +63,16 @@ for (const name of allSimulated) {
   });
 }
 
+test('a cluster whose original still archives starts as an inert copy', async () => {
+  const cluster = await asking('postgres', { backup });
+  await answer(cluster, 0, { folder: 'the/newest', isGrowing: true });
+  const inert = await cluster.until(
+    'it reports that',
+    ({ status }) => status?.conditions.some(({ type }) => type === 'Inert') === true,
+  );
+  assert.match(JSON.stringify(inert.status), /subscriptions/);
+});
+
 test('retained PVCs come before any backup', async () => {
   const cluster = await asking('postgres', { backup });
   await answer(cluster, 0, { folder: null });

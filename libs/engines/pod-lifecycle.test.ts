@@ -46,7 +46,8 @@ async function live(cluster: SimulatedCluster, reconciles: number): Promise<void
 
 async function started(kind: Kind) {
   const cluster = simulated('postgres', { members: 3, ...kinds[kind].spec });
-  await live(cluster, 25);
+  // The simulated search for backups ends after two seconds.
+  await live(cluster, kind === 'job' ? 3 : 25);
   const find = () => cluster.pods().findLast(({ metadata }) => kinds[kind].name.test(metadata.name));
   /** Stops the simulated kubelet, so that the pod keeps the status that the test gives it. */
   function hold(): KubeObject {

@@ -16,10 +16,19 @@ import { type Simulated, simulated } from './testing/simulated.ts';
 const [gib, dayMs] = [2 ** 30, 86_400_000];
 const log = { size: '4Gi' };
 
-async function running(name: Simulated, first: object | undefined, more: object = {}) {
+async function running(
+  name: Simulated,
+  first: object | undefined,
+  more: object = {},
+  keepAfterDelete?: string,
+) {
   const specOf = (volume: object | undefined) => ({
-    storage:
-      name === 'app' ? { volumes: volume && [{ name: 'log', path: '/log', ...volume }] } : { log: volume },
+    storage: {
+      ...(name === 'app'
+        ? { volumes: volume && [{ name: 'log', path: '/log', ...volume }] }
+        : { log: volume }),
+      ...(keepAfterDelete && { keepAfterDelete }),
+    },
   });
   const cluster = simulated(name, { ...specOf(first), ...more });
   const { engine, node } = cluster;
@@ -167,8 +176,13 @@ for (const name of ['postgres', 'app'] as const)
       assert.deepEqual([sizesOf(logs()), uidsOf(pods())], [['8Gi'], before]);
     });
 
-    test('a recreated cluster adopts both PVCs, and a deleted one loses both after a day', async () => {
-      const { undo, settle, pvcs, pvc, node, engine, passes, keptUntil, skip } = await running(name, log);
+    test('a recreated cluster adopts both PVCs, and a deleted one loses both when its retention ends', async () => {
+      const { undo, settle, pvcs, pvc, node, engine, passes, keptUntil, skip } = await running(
+        name,
+        log,
+        {},
+        '1d',
+      );
       const before = uidsOf(pvcs());
       Object(pvc('example-1-log')).metadata.labels = {};
       await undo();
@@ -187,7 +201,7 @@ for (const name of ['postgres', 'app'] as const)
 
 for (const value of ['forever', '2100-01-01T00.00.00Z'])
   test(`keep-until=${value} on one log PVC of a deleted cluster retains all its PVCs`, async () => {
-    const { pvcs, pvc, node, engine, passes, keptUntil, skip } = await running('postgres', log);
+    const { pvcs, pvc, node, engine, passes, keptUntil, skip } = await running('postgres', log, {}, '1d');
     const [before, type] = [uidsOf(pvcs()), resourceTypeOf(engine.resource)];
     for (const resource of node.kube.kept(type)) node.kube.remove(type, resource);
     await passes(6);

@@ -13,6 +13,7 @@ import { folderStore } from '../../libs/store/folder.ts';
 import type { Store } from '../../libs/store/store.ts';
 import { archiveLog } from './archive-log.ts';
 import { cipherOf } from './cipher.ts';
+import { findForRecovery } from './find.ts';
 import { readManifest } from './manifests.ts';
 import { fetchLog, findLog } from './read-log.ts';
 import { restoreNeeds } from './room.ts';
@@ -107,8 +108,19 @@ test('a restore needs room for a dump twice, and for the archive', async () => {
   const job = { ...place, folder: `${home}/backup` };
   const log = await findLog({ job, store, cipher, signal }, new Date().toISOString());
   assert.deepEqual(await restoreNeeds({}, await readManifest(store, job.folder, signal), log.sizeBytes), {
+    version: '1',
     volumes: { data: { bytes: 200, archiveBytes: 4 } },
   });
+});
+
+test('a recovery notices that the archive still grows', async () => {
+  const store = folderStore(join(folder, 'growing'));
+  await backUp(store, 'a');
+  await keep(store, 'first', 'a 0 one!');
+  const job = { ...place, home: 'shop/ns/orders', replays: true };
+  const find = (pause: () => Promise<unknown>) => findForRecovery(job, store, signal, pause);
+  assert.equal((await find(async () => undefined)).isGrowing, undefined);
+  assert.equal((await find(() => keep(store, 'first', 'a 4 two!'))).isGrowing, true);
 });
 
 test('archiving does not resume across a gap or another incarnation', async () => {

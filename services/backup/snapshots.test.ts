@@ -108,7 +108,7 @@ test('recovery finds the snapshots, and neither a standby nor a restore goes on 
   assert.deepEqual(await find(true), {
     folder: folderOn(10),
     snapshots: [stored],
-    needs: { volumes: { data: { bytes: 7, archiveBytes: 0 } }, isEstimate: true },
+    needs: { version: '1', volumes: { data: { bytes: 7, archiveBytes: 0 } }, isEstimate: true },
   });
   await assert.rejects(find(false), /no standby can start/);
   await assertSnapshots({ ...place, folder: folderOn(10), snapshots: [stored] }, store, signal);

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { retentionSettings } from '../../libs/bus/retention.ts';
 import { clusterWideAnnotations } from '../../libs/engines/index.ts';
 import type { KubeObject } from '../../libs/kube/object.ts';
+import { readAs } from '../../libs/members/state/annotation.ts';
 import { channelLabel, mainChannel } from '../../libs/reconciler/channel.ts';
 import { redisSettings, settings } from '../../libs/service/config.ts';
 import { digestSettings } from '../../libs/service/digest-key.ts';
@@ -52,6 +53,13 @@ export const workerSettings = settings.extend({
     .regex(/^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$/)
     .default('cluster.local')
     .describe('DNS domain of the Kubernetes cluster, for the names in certificates.'),
+  QUORATE_SCRAPERS: z
+    .string()
+    .refine((text) => readAs(z.array(z.looseObject({})), text) !== null, 'must be a JSON list of objects')
+    .optional()
+    .describe(
+      'Who may read the metrics of members that have the default NetworkPolicy, as the JSON of "from" in a NetworkPolicy. The Helm chart sets it.',
+    ),
   QUORATE_IMAGE: z
     .string()
     .optional()

@@ -90,7 +90,16 @@ describe('recordings', () => {
         );
       }
     }
-    assert.deepEqual(found.sort(), [
+    assert.deepEqual([...new Set(found.filter((each) => each.startsWith('2cd8b83d')))].sort(), [
+      '2cd8b83d adopted: the cluster was promoted',
+      '2cd8b83d redis: 1 switchover',
+      // These members were short of CPU.
+      '2cd8b83d shortest-cassandra: MemberDown by Hang',
+      '2cd8b83d shortest-cassandra: Unavailable by Hang',
+      '2cd8b83d shortest-mongodb: MemberDown by Hang',
+      '2cd8b83d staging: 1 restart',
+    ]);
+    assert.deepEqual(found.filter((each) => !each.startsWith('2cd8b83d')).sort(), [
       // All members had missed one query.
       '69c6756e mysql: QuorumLost by Unknown',
       '69c6756e postgres: QuorumLost by Unknown',

@@ -464,7 +464,7 @@ retention:
     tests: libs/engines/guards.test.ts
     guards:
       keepAfterDelete has not passed: ["untilMs <= nowMs", true]
-      the retention is unreadable: ["durationMs(defaultKeep)", 0]
+      the retention is unreadable: ["durationMs(report.keep) ?? Infinity", "durationMs(report.keep) ?? 0"]
       one is marked forever: ["marks.includes(null)", false]
       a restore of the namespace has brought them: ["claims.some(({ isRestored }) => isRestored)", false]
   - file: libs/members/situations/deletion.ts

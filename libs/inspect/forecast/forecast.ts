@@ -193,7 +193,13 @@ async function simulateEdit(looking: ForecastContext, edited: Edit): Promise<Edi
       );
   if (!found) throw new QuorateError('PLAN_UNFORESEEN', plan.message);
   const { blocked, ...rest } = found;
-  const unknown = [...learnt.unknown, ...unanswered()];
+  const recovery =
+    plan.reason === 'FindingInitialData' && !Object(spec).source
+      ? [
+          'whether spec.backup.to has backups of a cluster of this name. If so, the cluster starts from the newest',
+        ]
+      : [];
+  const unknown = [...learnt.unknown, ...unanswered(), ...recovery];
   const since = sinceWhen(present, found.reason);
   const away = found.margin?.away ?? [];
   const silent = `${away.join(', ')}: does not respond; the forecast assumes that it stays down`;

@@ -67,8 +67,8 @@ export async function observeFinders(
     backup?: { recover?: unknown };
   };
   const isCompared = resource?.notes.state === 'recorded' && resource.notes.notes.copyCheck;
-  const isFormed = resource?.notes.state === 'recorded' && resource.notes.notes.formed;
-  const mayRecover = backup !== undefined && backup.recover !== false && !isFormed;
+  // Once the members have worked, the pod is long gone.
+  const mayRecover = backup && backup.recover !== false && !resource?.rollout;
   if (!source && !mayRecover && !isCompared) return {};
   async function read() {
     const pods = await jobPodsOf({ ...context, key: finderKey(context.key) });

@@ -78,7 +78,7 @@ function ingressPolicy(world: World, asked: NonNullable<SharedSpec['networkPolic
     from?.length === 0 ? [] : [{ ports: to, ...(from && { from }) }];
   const extra = rules.extraEndpoints?.ingress(world) ?? [];
   const metricsPort = metricsPortOf(rules, template);
-  const { scrapers } = template.monitoring ?? {};
+  const scrapers = template.monitoring?.scrapers ?? (defaultClients && (facts.installation?.scrapers ?? []));
   return {
     // The policy also covers the cluster's connection poolers, which would otherwise be a way around `clients`.
     podSelector: {
@@ -90,7 +90,7 @@ function ingressPolicy(world: World, asked: NonNullable<SharedSpec['networkPolic
       { from: [{ podSelector: members }, { podSelector: jobs }, ...(quorate ? [quorate] : [])] },
       ...admitting(clients, ports),
       ...extra.flatMap((each) => admitting(each.clients ?? clients, tcp([each.port]))),
-      ...(metricsPort ? [{ ports: tcp([metricsPort]), ...(scrapers && { from: scrapers }) }] : []),
+      ...(metricsPort ? admitting(scrapers, tcp([metricsPort])) : []),
       ...(istioAmbient ? [{ from: ambient.probes }] : []),
       ...ingress,
     ],

@@ -11,6 +11,7 @@ import {
 } from '../provision/pod.ts';
 import { type MemberTls, parseMemberTls, tlsAnnotation } from '../state/tls.ts';
 import { tenantKinds, typeOf } from '../tenants/resources.ts';
+import { endSearch } from './finder.ts';
 import { placeLog } from './log-volume.ts';
 import { type Machines, simulatedMachines } from './machines.ts';
 import { extraPvcNames, isDeleting, type Pod, pvcName, uidOf } from './pod.ts';
@@ -417,6 +418,8 @@ export function simulatedNode(
           end(pod);
           continue;
         }
+        endSearch(pod, nowMs);
+        if (pod.status?.phase === 'Succeeded') continue;
         if (pod.status?.podIP === undefined) schedule(pod);
         if (pod.status?.podIP === undefined || machines.stateOf(pod.spec.nodeName) === 'off') continue;
         const process = processes.get(uidOf(pod));

@@ -19,7 +19,7 @@ export const monitoring = z
       .min(1)
       .optional()
       .describe(
-        'With spec.networkPolicy: who may reach the metrics port, as "from" in a NetworkPolicy. If unset, anyone may.',
+        'Who may reach the metrics port, as "from" in a NetworkPolicy. With networkPolicy.defaultClients, the default is the chart value networkPolicies.scrapers. Otherwise anyone may.',
       ),
   })
   .optional()

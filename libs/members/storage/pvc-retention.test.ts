@@ -40,7 +40,7 @@ test("a PVC's retention annotation follows the spec", async () => {
     const world = worldOf(rules, spec, all, resource, 0);
     return ensurePvcs({ ...world, template: { ...world.template, keepAfterDelete: '7d' } });
   };
-  assert.equal(seen()[0]?.afterDelete?.keep, '1d');
+  assert.equal(seen()[0]?.afterDelete?.keep, 'forever');
   await act(stepsNow());
   assert.deepEqual([seen()[0]?.ownerUid, seen()[0]?.afterDelete?.keep], [cluster.uid, '7d']);
   assert.deepEqual(stepsNow(), []);

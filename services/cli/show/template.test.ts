@@ -17,12 +17,17 @@ for (const name of engineNames) {
     assert.partialDeepStrictEqual(engine.resource.spec.parse(small), small);
   });
 
-  test(`a new ${name} keeps its data, survives the loss of a member, and has resources and a NetworkPolicy`, () => {
+  test(`a new ${name} keeps its data, survives the loss of a member, and has resources`, () => {
     const { spec } = parse(templateOf(engineOf(name) ?? assert.fail(), 'shop'));
     const { requests, limits } = spec.pod?.resources ?? spec.resources.server;
     assert.ok(requests.cpu && requests.memory === limits.memory && limits.memory);
     assert.ok(spec.storage?.size ?? spec.volumeClaimTemplate ?? spec.pod.persistentVolumeClaimSpec);
-    assert.ok((spec.members ?? spec.size ?? spec.shards * (spec.replicas + 1)) >= 3 && spec.networkPolicy);
+    assert.ok((spec.members ?? spec.size ?? spec.shards * (spec.replicas + 1)) >= 3);
+    // Quorate fills in a NetworkPolicy that leaves the namespace's own ones in force.
+    assert.deepEqual(
+      Object.keys(spec).filter((field) => /^(allow|networkPolicy)/.test(field)),
+      [],
+    );
     assert.ok(spec.tls ?? name === 'app');
   });
 }

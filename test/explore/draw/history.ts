@@ -78,9 +78,16 @@ export async function drawHistory(
     start,
     steps: [
       ...[1, 2, 3].flatMap(() => drawRound(drawing)),
+      ...(reaches.includes('pod') ? drawStrangers(name, start) : []),
       ...('pod' in start ? [{ do: 'drill', name: String(seed) }] : []),
     ],
   };
+}
+
+/** No round may leave the cluster less safe than it began. Quorate cannot encrypt an App's traffic. */
+function drawStrangers(name: string, start: Fields): Step[] {
+  if (Object.keys(start).some((field) => field.startsWith('allow'))) return [];
+  return [{ do: 'probe-as-stranger' }, ...(name === 'app' ? [] : [{ do: 'capture-traffic' }])];
 }
 
 /** Some edits need another beginning than the example: TLS can only be enabled on a cluster that lacks it. */
@@ -97,7 +104,7 @@ function drawStart(random: Random, { name, versions, schema }: Engine, hasPgBoun
     ],
     [2, { ...withoutTls(name), ...withoutLogin(name) }],
     [1, versions.older],
-    [1, { allowWriteLoss: true, allowOpenPorts: true }],
+    [name !== 'app' && 1, { allowWriteLoss: true, allowOpenPorts: true }],
     [
       schema.properties?.['storage']?.properties?.['log'] !== undefined && 2,
       { storage: { log: { size: '1Gi' } } },
@@ -166,13 +173,6 @@ function drawRound(drawing: Drawing): Step[] {
       () => drawTableRestore(drawing, ofPod),
     ],
     [1, () => [{ do: 'recreate' }, { do: 'compare' }]],
-    [
-      reaches.includes('pod') && !Object.keys(start).some((field) => field.startsWith('allow')) && 2,
-      () => [
-        ...[...drawFault(drawing), { do: 'compare' }, { do: 'probe-as-stranger' }],
-        ...(engine.name === 'app' ? [] : [{ do: 'capture-traffic' }]),
-      ],
-    ],
     [
       hasDisks && start['persistence'] !== false && 1,
       () => [{ do: 'backup' }, { do: 'fail-restore' }, { do: 'compare' }],

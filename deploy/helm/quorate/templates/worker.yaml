@@ -63,6 +63,10 @@
   value: {{ .Release.Namespace | quote }}
 - name: QUORATE_CLUSTER_DOMAIN
   value: {{ .Values.clusterDomain | default "cluster.local" | quote }}
+{{- with .Values.networkPolicies.scrapers }}
+- name: QUORATE_SCRAPERS
+  value: {{ toJson . | quote }}
+{{- end }}
 - name: QUORATE_CLUSTER_WIDE
   value: {{ .Values.clusterWide }}
 {{- if ne .Values.channel "main" }}

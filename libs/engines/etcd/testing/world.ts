@@ -147,7 +147,11 @@ function podOf(member: MemberFixture, { claims }: WorldFixture, version: string)
   ];
 }
 
-function pvcOf(member: MemberFixture, { claims, keep = '1d' }: WorldFixture, notes: StateFact): PvcFact[] {
+function pvcOf(
+  member: MemberFixture,
+  { claims, keep = 'forever' }: WorldFixture,
+  notes: StateFact,
+): PvcFact[] {
   const { claim = claims ? 'kept' : 'none', number } = member;
   if (claim === 'none') return [];
   const phase = claim === 'lost' ? 'Lost' : 'Bound';
