@@ -26,7 +26,11 @@ export function health(seen: Observation<Answer<NatsMemberStatus>>): HealthRepor
     const [other] = answers.find(([name, { isNew }]) => isNew && name !== member) ?? [];
     return other && `${other} has only just started, and is not known to take part yet`;
   };
-  return { working, sets: [{ members, needed, leader, heard }], whyNeeded };
+  // The streams on a bad disk take no writes anyway, so they must not keep their member from being fenced.
+  const essential = answers.flatMap(([name, { hasSoleStream }]) =>
+    hasSoleStream && !seen.facts.resource?.disks?.faults[name] ? name : [],
+  );
+  return { working, sets: [{ members, needed, leader, heard, essential }], whyNeeded };
 }
 
 /** Its subscribers hear nothing from the other servers. */

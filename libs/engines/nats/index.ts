@@ -7,7 +7,7 @@ import { type NatsMemberStatus, natsRules } from './rules.ts';
 import { shell } from './shell.ts';
 import { natsSimulator } from './simulator/simulator.ts';
 import { natsSteps } from './steps/index.ts';
-import { observeStreams } from './streams.ts';
+import { observeLostStreams, observeStreams } from './streams.ts';
 import { withStuckLeaders } from './stuck-leader.ts';
 
 export const engine = defineEngine({
@@ -22,6 +22,7 @@ export const engine = defineEngine({
       members: await withStuckLeaders(facts, connect, context.signal),
       ...(await observeLoaders()(facts, context)),
       ...(await observeStreams(facts, context, connect)),
+      ...(await observeLostStreams(facts, context, connect)),
     };
   },
   steps: natsSteps,

@@ -44,6 +44,8 @@ export interface NatsMemberStatus {
   complaint?: string;
   /** See stuck-stream.ts. */
   stuck?: StuckStream;
+  /** It has a stream with one replica, which is NATS' default. */
+  hasSoleStream?: true;
   /** Its streams have reached `max_file_store`, so it refuses messages. */
   isAtLimit?: true;
   /** It knows of a leader. */

@@ -1,5 +1,6 @@
 import {
   type Answer,
+  acceptLossAnnotation,
   bootstrapping,
   byName,
   type Cause,
@@ -28,6 +29,7 @@ import {
   plannedUpdate,
   podRepairs,
   pvcOf,
+  recordState,
   repair,
   repairOrChange,
   returning,
@@ -41,6 +43,7 @@ import {
   withClientPassword,
   withoutUnusedTlsOption,
 } from '../../sdk/plan.ts';
+import { streamsLostWith } from './lost-streams.ts';
 import { whyIrreplaceable } from './nodes.ts';
 import type { NatsSpec } from './resource.ts';
 import { type NatsMemberStatus, natsRules } from './rules.ts';
@@ -95,7 +98,8 @@ const majorityLost: Situation = {
  */
 const voterGone: Situation = {
   reason: 'VoterGone',
-  decide({ pods, facts }) {
+  decide(world) {
+    const { pods, facts, notes, resource } = world;
     const peers = Object.values(facts.members)
       .flatMap((report) => (report.ok && report.value.peers) || [])
       .sort(byName);
@@ -106,9 +110,16 @@ const voterGone: Situation = {
     const gone = peers.find((peer) => !pods.some(({ name }) => name === peer.name));
     const ip = pods[0]?.ip;
     if (!gone || !ip) return undefined;
+    const held = streamsLostWith(world, gone.name);
+    if (held) return held;
     const why = `${gone.name}: its data is lost; removing it from the meta group`;
     const args = { ip, id: gone.id };
-    return { message: why, steps: [natsStep('removePeer', { why, args })], requeueAfterMs: 500 };
+    const isAccepted = notes && resource.acceptedLoss === gone.name;
+    const steps = [
+      natsStep('removePeer', { why, args }),
+      ...(isAccepted ? [recordState(world, notes, why, { [acceptLossAnnotation]: null })] : []),
+    ];
+    return { message: why, steps, requeueAfterMs: 500 };
   },
 };
 

@@ -1,5 +1,6 @@
 import { type Answer, answer, type Connect, type Facts, type ObserveContext } from '../../sdk/engine.ts';
 import type { Member } from './client/client.ts';
+import type { LostStreams } from './lost-streams.ts';
 import type { StreamsFact } from './nodes.ts';
 import { natsSpec } from './resource.ts';
 import type { NatsMemberStatus } from './rules.ts';
@@ -35,4 +36,28 @@ export async function observeStreams(
     };
   });
   return { streams };
+}
+
+/** How many lost streams the status names. */
+const maxNames = 5;
+
+/** Finds the streams that no member has, but only while the meta group has a peer without a pod. */
+export async function observeLostStreams(
+  { pods, members }: Facts<Answer<NatsMemberStatus>>,
+  { signal }: ObserveContext,
+  connect: Connect<Member>,
+): Promise<{ lostStreams?: Answer<LostStreams> }> {
+  const all = pods.ok ? pods.value : [];
+  const peers = Object.values(members).flatMap((report) => (report.ok && report.value.peers) || []);
+  if (peers.every((peer) => all.some(({ name }) => name === peer.name))) return {};
+  const answering = all.filter(({ name }) => members[name]?.ok);
+  const at = (ip?: string | null) => connect(ip ?? '', AbortSignal.any([signal, AbortSignal.timeout(1500)]));
+  const lostStreams = await answer(async () => {
+    // The names come first, so that a stream that is created meanwhile does not look lost.
+    const known = await at(answering[0]?.ip).streamNames();
+    const held = new Set((await Promise.all(answering.map(({ ip }) => at(ip).streams()))).flat());
+    const lost = known.filter((name) => !held.has(`$G.${name}`)).sort();
+    return { count: lost.length, names: lost.slice(0, maxNames) };
+  });
+  return { lostStreams };
 }

@@ -4,6 +4,7 @@ import { addressOf, coarse, hasCpu, jsonOf, readingOfSilence } from '../../../sd
 import { natsError } from '../errors.ts';
 import { type NatsMemberStatus, ports } from '../rules.ts';
 import { connectAsClient, connectAsSystem } from './login.ts';
+import { hasSoleStreamAt } from './sole-streams.ts';
 import { stuckStreamAt } from './stuck.ts';
 
 /** It has more fields, which an update must repeat. */
@@ -25,6 +26,8 @@ export interface Member extends Connection<NatsMemberStatus> {
   hasCpu?(): Promise<boolean>;
   /** Counts all streams in the cluster, including those on members that are down. */
   countStreams(): Promise<number>;
+  /** The names of all those streams. */
+  streamNames(): Promise<string[]>;
   /** `undefined` if this member has no replica of the stream. */
   configOf(stream: string): Promise<StreamConfig | undefined>;
   updateStream(config: StreamConfig): Promise<void>;
@@ -46,6 +49,8 @@ interface StreamDetail extends Replicated {
 interface Monitored {
   /** In bytes. */
   storage?: number;
+  /** How many streams have a replica on this server. */
+  streams?: number;
   config?: { max_storage: number };
   meta_cluster?: {
     cluster_size: number;
@@ -80,8 +85,8 @@ export function connectMember(ip: string, signal: AbortSignal, { passwords, tls 
   const options = { servers: addressOf(ip, ports.client), timeout };
   const access = { password: passwords?.members ?? passwords?.password, tls };
 
-  async function ask<Body>(path: string): Promise<{ ok: boolean; body: Body }> {
-    const response = await fetch(`http://${addressOf(ip, ports.monitor)}/${path}`, { signal });
+  async function ask<Body>(path: string, until = signal): Promise<{ ok: boolean; body: Body }> {
+    const response = await fetch(`http://${addressOf(ip, ports.monitor)}/${path}`, { signal: until });
     return { ok: response.ok, body: (await jsonOf(response)) as Body };
   }
 
@@ -111,9 +116,25 @@ export function connectMember(ip: string, signal: AbortSignal, { passwords, tls 
   }
 
   /** Unlike STREAM.INFO, this needs no leader. */
-  async function configOf(stream: string): Promise<StreamConfig | undefined> {
-    const { body } = await ask<Monitored>('jsz?acc=$G&streams=true&config=true');
-    return body.account_details?.[0]?.stream_detail?.find(({ name }) => name === stream)?.config;
+  async function configs(until = signal): Promise<StreamConfig[]> {
+    const { body } = await ask<Monitored>('jsz?acc=$G&streams=true&config=true', until);
+    return body.account_details?.[0]?.stream_detail?.flatMap(({ config }) => config ?? []) ?? [];
+  }
+
+  const configOf = async (stream: string): Promise<StreamConfig | undefined> =>
+    (await configs()).find(({ name }) => name === stream);
+
+  /** One page of the meta leader's list. */
+  async function namesFrom(offset: number): Promise<{ total: number; streams: string[] | null }> {
+    const client = await connectAsClient(options, access);
+    try {
+      const reply = await client.request('$JS.API.STREAM.NAMES', JSON.stringify({ offset }), { timeout });
+      const page = reply.json<{ total: number; streams: string[] | null; error?: { description: string } }>();
+      if (page.error) throw natsError('NATS_REFUSED', page.error.description);
+      return page;
+    } finally {
+      await client.close();
+    }
   }
 
   return {
@@ -145,8 +166,15 @@ export function connectMember(ip: string, signal: AbortSignal, { passwords, tls 
         health.body.error,
         async (name) => (await configOf(name))?.num_replicas,
       );
+      // With a time limit of its own, so that a long list does not make the member look silent.
+      const hasSoleStream = await hasSoleStreamAt(`${ip} ${startedAtMs}`, body.streams ?? 0, async () =>
+        (await configs(AbortSignal.any([signal, AbortSignal.timeout(timeout / 2)]))).map(
+          (each) => each.num_replicas,
+        ),
+      );
       return {
         ...(stuck && { stuck }),
+        ...(hasSoleStream && { hasSoleStream }),
         isCurrent: health.ok,
         isLed: leader !== '',
         startedAtMs,
@@ -178,17 +206,13 @@ export function connectMember(ip: string, signal: AbortSignal, { passwords, tls 
         .flatMap(({ cluster }) => cluster?.leader ?? []);
     },
     hasCpu: () => hasCpu(ip, [ports.monitor]),
-    async countStreams() {
-      const client = await connectAsClient(options, access);
-      try {
-        const { total, error } = (await client.request('$JS.API.STREAM.NAMES', '{}', { timeout })).json<{
-          total: number;
-          error?: { description: string };
-        }>();
-        if (error) throw natsError('NATS_REFUSED', error.description);
-        return total;
-      } finally {
-        await client.close();
+    countStreams: async () => (await namesFrom(0)).total,
+    async streamNames() {
+      const names: string[] = [];
+      for (;;) {
+        const { total, streams } = await namesFrom(names.length);
+        names.push(...(streams ?? []));
+        if (names.length >= total || !streams?.length) return names;
       }
     },
     async moveStreams(server) {

@@ -15,7 +15,19 @@ const hasQuorum = (side: Process[]): boolean =>
   side.some(({ command }) => command[2]?.startsWith(singleLine)) ||
   side.filter(isHeard).length * 2 > Math.max(2, votersOf(side).length);
 
-/** Streams are not simulated. They count as replicated on all members of the meta group. */
+/** The streams with one replica, and the member of each. Every member's disk has a copy, as of the meta group's log. */
+const soleStreamsOf = (side: Process[]): Record<string, string> =>
+  Object.assign({}, ...side.map(({ disk }) => disk['soleStreams']));
+
+function assign(side: Process[], streams: string[], member: string): void {
+  const all = { ...soleStreamsOf(side), ...Object.fromEntries(streams.map((name) => [name, member])) };
+  for (const { disk } of side) disk['soleStreams'] = all;
+}
+
+export const createSoleStream = (running: Process[], member: string, stream: string): void =>
+  assign(running, [stream], member);
+
+/** The simulated client writes to a stream that is replicated on all members of the meta group. */
 export function commits(running: Process[], counts: TakesPart): boolean {
   const up = running.filter((each) => each.frozenTicks === 0 && counts(each));
   return up.some((one) => hasQuorum(up.filter((other) => reaches(one, other))));
@@ -34,6 +46,8 @@ export function natsSimulator(process: Process, running: Process[]): Member {
   const isLed = hasQuorum(running);
   const voters = isLed ? [...new Set([...before, ...heard])] : before;
   settle(voters);
+  const streamsOn = (member: string): string[] =>
+    Object.entries(soleStreamsOf(running)).flatMap(([name, holder]) => (holder === member ? name : []));
   const stuck = process.disk['stuck'] as string | undefined;
   return {
     configOf: async (name) => (stuck === name ? { name, num_replicas: 3 } : undefined),
@@ -42,6 +56,7 @@ export function natsSimulator(process: Process, running: Process[]): Member {
     },
     look: async () => ({
       ...(stuck && { stuck: { name: stuck, replicas: 3 } }),
+      ...(streamsOn(process.name).length > 0 && { hasSoleStream: true }),
       isCurrent: isLed && !stuck,
       isLed,
       startedAtMs: 1 + running.indexOf(process),
@@ -58,10 +73,18 @@ export function natsSimulator(process: Process, running: Process[]): Member {
           })),
         }),
     }),
-    removePeer: async (id) => settle(voters.filter((each) => each !== id)),
-    streams: async () => [],
-    countStreams: async () => 0,
-    moveStreams: async () => [],
+    async removePeer(id) {
+      settle(voters.filter((each) => each !== id));
+      if (streamsOn(id).length > 0) assign(running, streamsOn(id), process.name);
+    },
+    streams: async () => streamsOn(process.name).map((name) => `$G.${name}`),
+    countStreams: async () => Object.keys(soleStreamsOf(running)).length,
+    streamNames: async () => Object.keys(soleStreamsOf(running)),
+    async moveStreams(name) {
+      const [moved, other] = [streamsOn(name), heard.find((each) => each !== name)];
+      if (other && moved.length > 0) assign(running, moved, other);
+      return moved;
+    },
     heartbeat: async () => undefined,
   };
 }
