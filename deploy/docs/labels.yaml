@@ -5,7 +5,7 @@ Labels that you set:
   kube: On a Secret with a kubeconfig. Registers a Kubernetes cluster under this id.
   upgrades-by: On a cluster. Names another namespace whose Upgrade resources may include this cluster.
 Annotations that you set on a cluster:
-  accept-loss: Accepts a permanent data loss. Set it to the value of `status.blocked.loss`.
+  accept-loss: Accepts a permanent data loss. Set it to the value of `status.blocked.loss`. On a PostgreSQL cluster it stays in force until you remove it.
   approval: "`required` holds every spec edit until its plan is approved."
   approved-plan: The hash of the approved plan.
   back-to: Confirms the rollback of a major upgrade to the version in the value. The writes since the upgrade are lost.

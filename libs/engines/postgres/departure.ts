@@ -1,11 +1,15 @@
 import {
+  acceptLossAnnotation,
   type DepartureAdapter,
   isCordoned,
   type Leadership,
+  staying,
   survives,
   type WhyIrreplaceable,
 } from '../../sdk/internal/plan.ts';
+import { accepting, losslessCandidates, slotsLostBy, sortsDifferently } from './planned-losses.ts';
 import { preStopSeconds } from './pod/probes.ts';
+import { heldBySlots } from './situations/slot-guard.ts';
 import { recordPrimary, releaseStandby, restart } from './steps/plan.ts';
 import {
   isResponding,
@@ -43,23 +47,29 @@ function isKeptForUpgrade(world: World, { pod }: Server): boolean {
   return hasUpgradeTarget && !mustGo;
 }
 
-/**
- * Why a requested switchover would lose a logical slot that was created to survive one. A replica can sync a new slot only once its
- * consumer has moved on. A drain or a rolling update does not wait for that, because an idle consumer would hold it up for good.
- */
-function whyLosingSlots({ primary, replicas, notes }: World): string | undefined {
-  const target = replicas.find(({ name }) => name === notes?.switchover?.to);
-  if (!target?.report || primary?.pod?.deleting) return undefined;
-  const synced = target.report.slotSync?.synced ?? [];
-  const lost = (primary?.report?.slotSync?.own ?? []).filter((slot) => !synced.includes(slot));
+/** Why a requested switchover would lose a logical slot, or promote an image that sorts text differently. */
+function whyLossy(world: World): string | undefined {
+  const target = world.replicas.find(({ name }) => name === world.notes?.switchover?.to);
+  if (!target?.report) return undefined;
+  if (sortsDifferently(world, target)) return `the image of ${target.name} has another libc or ICU`;
+  const lost = slotsLostBy(world, target);
   return lost.length === 0
     ? undefined
-    : `${target.name} has not synced the logical replication slots ${lost.join(', ')} yet, so their consumers would have to start over. Let those read a new write, and wait for the condition SlotsSurviveFailover; or drop the slots`;
+    : `${target.name} has not synced the logical replication slots ${lost.join(', ')}, so their consumers would have to start over. Wait for the condition SlotsSurviveFailover; or drop the slots; or set the annotation ${acceptLossAnnotation}=${accepting(world, lost)}`;
+}
+
+/** A terminating primary cannot stay, so it takes any replica if none is without a loss. */
+function candidates(world: World): Server[] {
+  if (!isRunningPrimary(world.primary)) return [];
+  const lossless = losslessCandidates(world);
+  const hasChoice = !world.primary.pod.deleting || staying(world, lossless).length > 0;
+  return hasChoice ? lossless : streamingReplicas(world);
 }
 
 const leadership: Leadership<World, Server> = {
   leads: ({ primary }, server) => server === primary,
-  candidates: (world) => (isRunningPrimary(world.primary) ? streamingReplicas(world) : []),
+  candidates,
+  withoutCandidate: heldBySlots,
   // A replica that has synced the logical replication slots is preferred, so that their consumers can go on.
   bestOf: withMostSlots,
   // This only records the target. Writes go on until `switchingOver` in situations/failover.ts finds that record, and promotes it.
@@ -68,16 +78,12 @@ const leadership: Leadership<World, Server> = {
     return { intent: leader ? recordPrimary(world, { ...leader, heir: to.name }, why) : [] };
   },
   // A switchover that can wait, as for a cordoned node, does so during a major upgrade, and while no replica could take over safely.
-  isPostponed: (world, primary) =>
-    isKeptForUpgrade(world, primary) ||
-    !survives(world, [primary.name]) ||
-    whyLosingSlots(world) !== undefined,
+  isPostponed: (world, primary) => isKeptForUpgrade(world, primary) || !survives(world, [primary.name]),
   preStopSeconds,
   whyNoSwitchover: (world) =>
     world.notes?.successor
       ? 'a major upgrade is in progress'
-      : (whyLosingSlots(world) ??
-        'the target does not stream from the primary, or no replica is synchronous'),
+      : (whyLossy(world) ?? 'the target does not stream from the primary, or no replica is synchronous'),
 };
 
 export const departure: DepartureAdapter<World, Server> = {

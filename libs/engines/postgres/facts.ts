@@ -10,6 +10,8 @@ export type PostgresFacts = Facts<PostgresStatus> & {
   poolers?: Answer<PoolerFact[]>;
   /** By member. Absent if there are none. */
   staleCollations?: Record<string, StaleDatabase[]>;
+  /** The replicas with another image than the primary, whose collations are not all checked yet. Absent if there are none. */
+  uncheckedCollations?: string[];
   /** For `quorate plan`, which runs before the primary reports them. */
   upgradeBlockers?: UpgradeBlockers;
 };

@@ -9,7 +9,7 @@ export async function observeCollations(
   { pods, members }: PostgresFacts,
   connect: Connect,
   signal: AbortSignal,
-): Promise<Pick<PostgresFacts, 'staleCollations'>> {
+): Promise<Pick<PostgresFacts, 'staleCollations' | 'uncheckedCollations'>> {
   const answering = (pods.ok ? pods.value : []).flatMap((pod) => {
     const answer = members[pod.name];
     return pod.ip && answer?.ok ? { ...pod, ip: pod.ip, report: answer.value } : [];
@@ -17,13 +17,23 @@ export async function observeCollations(
   const isCalm =
     answering.some(({ report }) => report.isPrimary) &&
     answering.every(({ report, deleting }) => !deleting && !report.isAwaited && !report.position);
-  const found = await Promise.all(
-    answering.map(async ({ name, ip, report }) => {
+  const checks = await Promise.all(
+    answering.map(async ({ name, ip, image, report }) => {
       // The target of a major upgrade rebuilds its own indexes.
-      const mayAsk = isCalm && report.uncopied === undefined;
-      const stale = await connect(ip, { timeoutMs: 2000, signal }).staleCollations?.(report.id, mayAsk);
-      return stale?.length ? [[name, stale.slice(0, maxDatabases)] as const] : [];
+      const isMember = report.uncopied === undefined;
+      const check = await connect(ip, { timeoutMs: 2000, signal }).staleCollations?.(
+        report.id,
+        isCalm && isMember,
+      );
+      const hasOtherImage = answering.some((other) => other.report.isPrimary && other.image !== image);
+      const isUnchecked = isMember && hasOtherImage && check?.isComplete === false;
+      return { name, stale: check?.stale.slice(0, maxDatabases) ?? [], isUnchecked };
     }),
   );
-  return found.flat().length > 0 ? { staleCollations: Object.fromEntries(found.flat()) } : {};
+  const found = checks.flatMap(({ name, stale }) => (stale.length > 0 ? [[name, stale] as const] : []));
+  const unchecked = checks.flatMap(({ name, isUnchecked }) => (isUnchecked ? name : []));
+  return {
+    ...(found.length > 0 && { staleCollations: Object.fromEntries(found) }),
+    ...(unchecked.length > 0 && { uncheckedCollations: unchecked }),
+  };
 }

@@ -2,4 +2,4 @@ import { plannerFor } from '../../sdk/internal/plan.ts';
 import { postgresRules } from './rules.ts';
 import { plan } from './runbook.ts';
 
-export const planner = plannerFor(postgresRules, 19, plan);
+export const planner = plannerFor(postgresRules, 20, plan);

@@ -8,7 +8,8 @@ export const postgresReasons = {
     PoolerNotReady: 'A PgBouncer pod is not ready a minute after its creation.',
   },
   'Failover and replication': {
-    LogicalSlots: 'The named logical replication slots would be lost in a failover or switchover.',
+    LogicalSlots:
+      'The named logical replication slots would be lost in a failover. A switchover waits for them.',
     PrimaryDeposed: 'A former primary is rewound to rejoin as a replica.',
     SlotsSynced: 'Every streaming replica has all logical replication slots.',
     WritesConfirmed: 'The set of synchronous standbys is being updated.',

@@ -18,6 +18,7 @@ import {
   meanwhile,
   onlyIf,
   opening,
+  type PodFact,
   partsOf,
   passwordChanging,
   passwordMissing,
@@ -29,7 +30,6 @@ import {
   repair,
   repairOrChange,
   repairOrRequest,
-  rollingUpdateBy,
   type Situation,
   type Step,
   switchoverBy,
@@ -43,6 +43,7 @@ import { departure } from './departure.ts';
 import { requiresReplica } from './durability.ts';
 import { fencingStandbys, hasAllData, type PostgresStatus } from './facts.ts';
 import { localeLine } from './locale.ts';
+import { sortsDifferently } from './planned-losses.ts';
 import { formedLine, loweringLine } from './pod/files.ts';
 import { poolerCauses, withPooler } from './pooler/plan.ts';
 import type { PostgresSpec } from './resource.ts';
@@ -65,8 +66,9 @@ import { failingOver, leaderOutdated, switchingOver } from './situations/failove
 import { limitsKept, limitsLowered, limitsRestored, wasRefusedEarlier } from './situations/limits.ts';
 import { collationCauses, localeCorrected, localeRefused } from './situations/locale.ts';
 import { accountMissing, deposed, joining, syncStandbysChanged, unready } from './situations/replication.ts';
-import { scalingIn } from './situations/rolling-update.ts';
+import { rollingUpdate, scalingIn } from './situations/rolling-update.ts';
 import { setups } from './situations/setup.ts';
+import { primaryHeld, slotsAtStake, withDrainableReplica } from './situations/slot-guard.ts';
 import { withSlots } from './situations/slots.ts';
 import {
   demoting,
@@ -105,9 +107,10 @@ const healthy: Situation<World> = {
   }),
 };
 
-/** For the PDB. One member may be evicted if a replica could be promoted. A member without a pod is already down. */
+/** For the PDB. One member may be evicted if a replica could be promoted with all logical slots. A member without a pod is already down. */
 const minAvailable = (world: World): number =>
-  Math.max(world.servers.length, world.template.members) - evictionsWithoutDowntime(world);
+  Math.max(world.servers.length, world.template.members) -
+  (slotsAtStake(world).length > 0 ? 0 : evictionsWithoutDowntime(world));
 
 /** Whether the primary is changing: by a promotion in this plan, by a switchover, or by the cutover of a major upgrade. */
 function isPrimaryChanging({ notes }: World, decided: Decided): boolean {
@@ -130,9 +133,13 @@ function roleSteps(world: World, isChanging: boolean): Step[] {
   const withFormerPods = { ...world, pods: [...pods, ...former.pods] };
   // Only a streaming replica gets the replica label. One that has lost its primary is unready, and keeps the label.
   const streamingPods = replicas.flatMap(({ pod, report }) => (pod && report?.isLinked ? pod : []));
+  // A replica that sorts text differently would answer queries wrongly.
+  const misreading = replicas.filter((replica) => sortsDifferently(world, replica));
+  const readable = (some: PodFact[]): PodFact[] =>
+    some.filter((pod) => !misreading.some(({ name }) => name === pod.name));
   return [
     ...followRole(withFormerPods, roles.primary, getsPrimaryLabel, [primary.pod]),
-    ...followRole(world, roles.replica, streamingPods, pods),
+    ...followRole(world, roles.replica, readable(streamingPods), readable(pods)),
     ...resumingSubscriptions(world),
   ];
 }
@@ -143,7 +150,11 @@ const withRoleLabels = (situations: Situation<World>[]): Situation<World>[] =>
     const isChanging = isPrimaryChanging(world, decided);
     const steps = roleSteps(world, isChanging);
     const labelled = steps.length > 0 ? { ...decided, steps: [...steps, ...(decided.steps ?? [])] } : decided;
-    return withEnsuredObjects(world, isChanging ? labelled : withSlots(world, labelled), minAvailable(world));
+    return withEnsuredObjects(
+      withDrainableReplica(world),
+      isChanging ? labelled : withSlots(world, labelled),
+      minAvailable(world),
+    );
   });
 
 /**
@@ -235,12 +246,13 @@ const runbook: Situation<World>[] = [
     repair(unready),
     // Before the rolling update, which would restart members for a limit that was raised and has been reverted since.
     planned(limitsLowered),
-    plannedUpdate(rollingUpdateBy(departure)),
+    plannedUpdate(rollingUpdate),
     planned(upgrading),
     // These only report an edit that is refused. They come last, so that the cluster is still operated.
     change(versionRefused),
     change(limitsKept),
     change(localeRefused),
+    change(primaryHeld),
     idle(healthy),
   ]),
 ];

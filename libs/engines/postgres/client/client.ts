@@ -16,7 +16,6 @@ import {
   locationOf,
   type Position,
   type ServerFact,
-  type StaleDatabase,
   type SyncStandbys,
 } from '../facts.ts';
 import {
@@ -35,7 +34,7 @@ import {
   targetRules,
 } from '../pod/files.ts';
 import { backupHoldOf, endBackupHold } from './backup-holds.ts';
-import { recentStaleDatabases } from './collations.ts';
+import { type CollationCheck, recentStaleDatabases } from './collations.ts';
 import { logInAs, type SessionOptions, sqlSessions } from './connection.ts';
 import { diskOf } from './disk-probe.ts';
 import { hasFreeSpace, volumeOf } from './disk-space.ts';
@@ -77,8 +76,8 @@ export interface PostgresServer
   endSessions(): Promise<void>;
   /** Waits a few seconds for a replica to replay up to this LSN. */
   awaitReplay(position: Position): Promise<boolean>;
-  /** The databases whose collations this image has in another version. `id` is the process. The simulator has none. */
-  staleCollations?(id: string, mayAsk: boolean): Promise<StaleDatabase[]>;
+  /** The databases whose collations this image has in another version. `id` is the process. */
+  staleCollations?(id: string, mayAsk: boolean): Promise<CollationCheck>;
   /** The LSN that a replica has received. */
   reached(): Promise<Position>;
   /** The LSN visible to clients. On a primary it covers every acknowledged write. */

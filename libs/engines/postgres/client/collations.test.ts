@@ -17,9 +17,10 @@ test('a change from or to no collation version is stale too, and the result outl
     database ? databases[database] : Object.keys(databases).map((name) => ({ name, major: 17 }))) as RunSql;
   let nowMs = 0;
   t.mock.method(performance, 'now', () => nowMs);
+  assert.equal((await recentStaleDatabases('process', undefined)).isComplete, false);
   const found = await recentStaleDatabases('process', ask);
   assert.deepEqual(
-    found.flatMap(({ statements }) => statements),
+    found.stale.flatMap(({ statements }) => statements),
     [
       'REINDEX DATABASE "new""er"',
       'ALTER DATABASE "new""er" REFRESH COLLATION VERSION',
@@ -30,5 +31,8 @@ test('a change from or to no collation version is stale too, and the result outl
   nowMs += 11_000;
   assert.deepEqual(await recentStaleDatabases('process', () => Promise.reject(new Error('busy'))), found);
   databases['alpine'] = own('2.41', '2.41');
-  assert.deepEqual(await recentStaleDatabases('process', ask), found.slice(0, 1));
+  assert.deepEqual(await recentStaleDatabases('process', ask), {
+    stale: found.stale.slice(0, 1),
+    isComplete: true,
+  });
 });

@@ -69,11 +69,17 @@ const budgetMs = 1000;
 
 const recent = expiring<{ name: string; dueMs: number; stale?: StaleDatabase | undefined }[]>(6 * soundMs);
 
+export interface CollationCheck {
+  stale: StaleDatabase[];
+  /** Every database has had its turn. */
+  isComplete: boolean;
+}
+
 /** Without `ask`, or if the server fails, the last result stands. */
 export async function recentStaleDatabases(
   process: string,
   ask: RunSql | undefined,
-): Promise<StaleDatabase[]> {
+): Promise<CollationCheck> {
   const nowMs = performance.now();
   let known = recent.get(process, nowMs);
   if (ask && (known?.some(({ dueMs }) => dueMs <= nowMs) ?? true)) {
@@ -94,5 +100,8 @@ export async function recentStaleDatabases(
       }
     }
   }
-  return known?.flatMap(({ stale }) => stale ?? []) ?? [];
+  return {
+    stale: known?.flatMap(({ stale }) => stale ?? []) ?? [],
+    isComplete: known?.every(({ dueMs }) => dueMs > 0) ?? false,
+  };
 }

@@ -31,6 +31,8 @@ export interface Data {
   setups?: Record<string, string> | undefined;
   /** From the real server or from a test. The simulator syncs no further logical slot. */
   slotSync?: SlotSync | undefined;
+  /** The users' logical slots that it has as a primary. */
+  slots?: string[] | undefined;
   /** A user's subscription. */
   subscription?: 'enabled' | 'paused' | undefined;
   locale?: string | undefined;

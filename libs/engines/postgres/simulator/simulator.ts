@@ -28,6 +28,9 @@ import { noSlotSync, type SlotSync } from '../slots.ts';
 import { acceptedConnectionsOf, type Data, dataOf, isOnlyTls, type Server } from './server.ts';
 import { reload, type Settings, startedWith } from './settings.ts';
 
+/** Images whose libc or ICU differs from the one that built the simulated indexes. */
+export const imagesWithOtherCollation = new Set<string>();
+
 /**
  * Simulates PostgreSQL's roles, replication and commits. Clients write continuously to every server that accepts
  * writes, and track which were acknowledged.
@@ -167,6 +170,7 @@ export function postgresSimulator({
   function factOf(server: Server): ServerFact {
     const { data, id, isLinked, process, awaitedTicks } = server;
     const isPrimary = !data.isReplica;
+    const slots = [...new Set([...(data.slots ?? []), ...(data.slotSync?.own ?? [])])].sort();
     // A forecast has no pods to ask.
     const isGiving =
       podOf(process.name)?.metadata.annotations?.[configAnnotation]?.includes(upgradeLine) ?? blockers;
@@ -174,6 +178,7 @@ export function postgresSimulator({
       ...(isPrimary && isGiving && { obstacles: [...obstacles], physicalObstacles }),
       ...(data.isGetting && { uncopied: 0 }),
       ...(data.slotSync && { slotSync: structuredClone(data.slotSync) }),
+      ...(isPrimary && slots.length > 0 && { slots }),
       ...(isPrimary && data.subscription === 'paused' && { hasPausedSubscriptions: true }),
       ...(data.locale && { locale: data.locale }),
       ...(data.isDesignated && { standby: { timeline: data.timeline } }),
@@ -217,6 +222,11 @@ export function postgresSimulator({
     }
     return {
       look: async () => factOf(await at()),
+      async staleCollations() {
+        const { image = '' } = all().find(({ process }) => process.ip === ip)?.process ?? {};
+        const stale = { name: 'app', example: 'the locale had version 1, and now 2', statements: [] };
+        return { stale: imagesWithOtherCollation.has(image) ? [stale] : [], isComplete: true };
+      },
       keepMemberSlots: (names) => changeSlots({ physical: names, awaited: names }),
       streamFrom: (streamsFrom) => changeSlots({ streamsFrom }),
       dropSlots: () => changeSlots({ own: [], physical: [] }),
@@ -251,6 +261,7 @@ export function postgresSimulator({
         data.confirming = confirming;
         if (data.follows !== null || positionOf(data).bytes !== position.bytes) return false;
         Object.assign(data, { isReplica: false, timeline });
+        data.slots = data.slotSync?.synced;
         data.slotSync &&= { ...noSlotSync, own: data.slotSync.synced };
         data.left[position.timeline] = data.writes.length;
         return true;
@@ -445,6 +456,7 @@ export function postgresSimulator({
         access: structuredClone(access),
         setups: answer.value.setups,
         slotSync: structuredClone(answer.value.slotSync),
+        slots: answer.value.slots,
         locale: answer.value.locale,
         isRecloning: false,
         isGetting: uncopied !== undefined,

@@ -105,6 +105,6 @@ export function slotsSurvive(world: World): Condition[] {
   const advice = haveFailoverOption
     ? 'Replicas sync a slot once its consumer has caught up'
     : 'With PostgreSQL 17 or later, create them with failover => true';
-  const message = `only ${primary.name} has the logical replication slots ${unsynced.join(', ')}. A failover, drain or rolling update loses them, and their consumers must start over. ${advice}`;
+  const message = `only ${primary.name} has the logical replication slots ${unsynced.join(', ')}. A failover loses them, and their consumers must start over. Planned work on the primary waits for them. ${advice}`;
   return [{ type, status: 'False', reason: 'LogicalSlots', message }];
 }

@@ -13,6 +13,7 @@ import {
   type Situation,
 } from '../../../sdk/internal/plan.ts';
 import { maxSlotWalSize } from '../config.ts';
+import { guardedSlots } from '../planned-losses.ts';
 import { formedLine } from '../pod/files.ts';
 import { logicalLine, upgradeLine } from '../pod/major-upgrade.ts';
 import { followsSource } from '../source/mode.ts';
@@ -20,6 +21,7 @@ import type { State } from '../state.ts';
 import { postgresStep } from '../steps/builder.ts';
 import { processOf } from '../steps/plan.ts';
 import { isRunningPrimary, type Responding, type World } from '../topology.ts';
+import { slotsBlock } from './slot-guard.ts';
 
 /**
  * A major upgrade. A server on the new version, the target, gets all data while the primary still serves. The stored state has the
@@ -197,6 +199,11 @@ export const upgrading: Situation<World> = {
       );
     if (!template.claim)
       return refused('the members have no PVCs', 'revert spec.version, and restore a backup');
+    const slots = guardedSlots(world);
+    if (slots.length > 0) {
+      const evidence = `a major upgrade would drop the logical replication slots ${slots.join(', ')}`;
+      return slotsBlock(world, slots, evidence, 'revert spec.version');
+    }
     const obstacles = obstaclesOf(world);
     const method = methodOf(world);
     const alternative =
