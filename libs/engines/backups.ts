@@ -17,3 +17,9 @@ export async function backupDriverOf(name: string): Promise<BackupDriver> {
     );
   return copying;
 }
+
+/**
+ * The manifests of 0.5.0 and earlier do not record how long Kafka kept its messages. Any retention may have passed, so it counts as
+ * 0. No other engine records one.
+ */
+export const retentionMsOfEarlier = (kind: string): number | null => (kind === 'Kafka' ? 0 : null);

@@ -172,6 +172,11 @@ export interface OpenBackup {
   revision?: string;
   /** The log file that was current when the backup started. */
   logFile?: string;
+  /**
+   * The shortest time after which the database deletes some of this data by its age, or `null` if it never does. A restore of a backup
+   * that is too old for that starts with `InertRules.expiry` off.
+   */
+  retentionMs?: number | null;
   parts: BackupFile[];
   /**
    * Lower bounds for what a restored member must contain. Called after all parts are read, and must be cheap on large

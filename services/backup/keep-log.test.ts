@@ -123,6 +123,20 @@ test('a recovery notices that the archive still grows', async () => {
   assert.equal((await find(() => keep(store, 'first', 'a 4 two!'))).isGrowing, true);
 });
 
+test('a restore learns that retention would delete most of an old backup', async () => {
+  const store = folderStore(join(folder, 'aged'));
+  await backUp(store, 'a');
+  const stored = await readManifest(store, `${home}/backup`, signal);
+  const [takenAt, dayMs] = [new Date(Date.now() - 4 * 86_400_000).toISOString(), 86_400_000];
+  const wouldExpire = async (retentionMs: number | null | undefined, kind = 'Kafka') =>
+    (await restoreNeeds({}, { ...stored, takenAt, retentionMs, cluster: { ...cluster, kind } })).wouldExpire;
+  assert.equal(await wouldExpire(7 * dayMs), true);
+  assert.equal(await wouldExpire(9 * dayMs), undefined);
+  assert.equal(await wouldExpire(null), undefined);
+  assert.equal(await wouldExpire(undefined), true, 'an earlier release did not record it');
+  assert.equal(await wouldExpire(undefined, 'Shop'), undefined);
+});
+
 test('archiving does not resume across a gap or another incarnation', async () => {
   const store = folderStore(join(folder, 'gap'));
   const earlier = `${home}/log/20200101T000000-first/000000001_20200101T000010_a_0_4_${'0'.repeat(64)}`;

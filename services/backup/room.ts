@@ -4,6 +4,7 @@ import { folders, type RestoreNeeds, type VerifyJob } from '../../libs/members/b
 import type { Manifest } from '../../libs/members/backup/manifest.ts';
 import type { StoredSnapshot } from '../../libs/members/backup/snapshots/protocol.ts';
 import { dataVolume } from '../../libs/members/spec/volumes.ts';
+import { wouldExpire } from './retention-age.ts';
 
 /** Measures the disk space that a restore needs. The plan decides what follows, see restored-sizes.ts. */
 
@@ -35,7 +36,11 @@ export async function restoreNeeds(
   manifest: Manifest,
   archiveBytes = 0,
 ): Promise<RestoreNeeds> {
-  const had = { version: manifest.version, ...(manifest.had && { had: manifest.had }) };
+  const had = {
+    version: manifest.version,
+    ...(manifest.had && { had: manifest.had }),
+    ...(wouldExpire(manifest, Date.now()) && { wouldExpire: true as const }),
+  };
   if (manifest.format !== 3) {
     const bytes = bytesOfFiles(manifest.parts, isSpread === true);
     return { ...had, volumes: { [dataVolume]: { bytes, archiveBytes } } };

@@ -180,13 +180,14 @@ async function takeChunks(
     const counts = await countsOf(copy);
     await noted?.().catch(notNoted);
     taking.waiting?.next(destination);
-    const { version, logFile } = copy;
+    const { version, logFile, retentionMs } = copy;
     const snapshots = await copy.snapshots?.();
     const manifest: ChunkedManifest = {
       ...(snapshots ? { format: 3, snapshots } : { format: 2 }),
       ...{ cluster, version, takenAt, endedAt, isEncrypted, ...written },
       ...(counts && { counts }),
       ...(logFile !== undefined && { logFile }),
+      ...(retentionMs !== undefined && { retentionMs }),
       ...(job.type === 'dump' && { isDump: true }),
       ...(keep !== undefined && { keep }),
       ...(owner && { owner }),

@@ -178,6 +178,14 @@ test('the backup of an inert copy restores as one, unless the Restore says other
   }
 });
 
+test('a backup that is too old for its retention is restored with expiry off', async () => {
+  const { kube, put, pass, annotations } = kubeWithRestores({ wouldExpire: true, volumes: {} });
+  putBackup(kube);
+  put('r', { backup: 'b', cluster: { name: 'copy', spec: {} } });
+  assert.deepEqual([await pass('r'), await pass('r')], ['Verifying', 'Creating']);
+  assert.equal(annotations()['quorate.io/inert'], 'expiry');
+});
+
 test("PITR uses the latest backup at the archive's destination", async () => {
   const { kube, put, pass } = kubeWithRestores();
   const [to, other] = [{ claim: { name: 'backups' } }, { claim: { name: 'other' } }];

@@ -1,26 +1,26 @@
 import type { BackupPodFact } from '../../members/backup/facts.ts';
 import { clusterOfBackup, type Origin } from '../../members/backup/origin.ts';
 import { type RestoredVolume, restoredSizes, shortageOf } from '../../members/backup/restored-sizes.ts';
-import { withPartsOf } from '../../members/inert/parts.ts';
+import { inertByBackup, withPartsOf } from '../../members/inert/parts.ts';
 import type { Plan } from '../../reconciler/contract.ts';
 import type { FoundSource } from './plan.ts';
 import { blocked } from './status.ts';
 
 /** Applies what the verifying pod has found out about the backup. Pure. */
 
-/** With the sizes of the volumes, and with what was off in the backup's cluster. */
+/** With the sizes of the volumes, and with what the backup turns off. */
 export function fittedOrigin(
   { origin, isInertChosen }: Pick<FoundSource, 'origin' | 'isInertChosen'>,
   volumes: RestoredVolume[],
   { at, needs }: BackupPodFact,
 ): Origin {
-  const wasInert = isInertChosen ? undefined : needs?.had?.inert;
+  const byBackup = isInertChosen ? undefined : inertByBackup(needs);
   return {
     ...origin,
     ...(at && { at }),
     ...clusterOfBackup(needs),
     ...(needs && volumes.length > 0 && { sizes: restoredSizes(volumes, needs) }),
-    ...(wasInert && { inert: withPartsOf(origin.inert, wasInert) }),
+    ...(byBackup && { inert: withPartsOf(origin.inert, byBackup) }),
   };
 }
 

@@ -9,4 +9,4 @@ const plan = (spec: RestoreSpec | undefined, facts: RestoreFacts | PartialFacts,
   'partial' in facts ? planPartial(spec, facts, nowMs) : planFor(spec, facts, nowMs);
 
 /** Increment the version whenever the same facts lead to a different plan. */
-export const planner = { name: engineName, version: 9, resource: restoreResource, plan };
+export const planner = { name: engineName, version: 10, resource: restoreResource, plan };

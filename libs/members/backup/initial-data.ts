@@ -2,7 +2,7 @@ import { acceptLossAnnotation } from '../../reconciler/blocked.ts';
 import { labelsOf, type Step } from '../../reconciler/contract.ts';
 import { digest } from '../../reconciler/digest.ts';
 import { annotateCommand } from '../advice.ts';
-import { formatInert, inertAnnotation, inertParts } from '../inert/parts.ts';
+import { formatInert, inertAnnotation, inertByBackup, inertParts } from '../inert/parts.ts';
 import { hasEnded } from '../lifecycle/auxiliary.ts';
 import type { ClusterName } from '../names.ts';
 import { ownerReference } from '../objects/owned.ts';
@@ -234,10 +234,10 @@ function restoring(
   const volumes = volumeSpecsOf(template).map((each) =>
     sourceOf(world) ? { ...each, isChosen: true as const } : each,
   );
-  // The backup of an inert copy is restored as an inert copy, unless the resource has an annotation of its own for that.
-  // So is that of a cluster which still runs: this one is a rehearsal, and must not act in its name.
-  const wasInert = isGrowing ? formatInert(inertParts) : needs?.had?.inert;
-  const inert = resource.inert === undefined ? wasInert : undefined;
+  // The resource's own annotation overrides what the backup would turn off. If the backup's cluster still runs, this one is a
+  // rehearsal, and must not act in its name.
+  const byBackup = isGrowing ? formatInert(inertParts) : inertByBackup(needs);
+  const inert = resource.inert === undefined ? byBackup : undefined;
   const origin: Origin = {
     ...place,
     ...found,

@@ -178,6 +178,8 @@ export const restoreNeeds = z.object({
   had: clusterTraits.optional(),
   /** The version of the database. */
   version: z.string().optional(),
+  /** The backup is so old that the database would delete restored data by its age. */
+  wouldExpire: z.literal(true).optional(),
   /** The space on each volume of a member, for the backup and for the archived log. */
   volumes: z.record(z.string(), z.object({ bytes: z.number(), archiveBytes: z.number() })),
   /** `bytes` are the sizes of VolumeSnapshots, which do not tell how full they are. */

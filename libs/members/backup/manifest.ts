@@ -18,6 +18,7 @@ const shared = z.object({
   counts: counts.optional(),
   /** See `OpenBackup`. */
   logFile: z.string().optional(),
+  retentionMs: z.number().nullable().optional(),
   /** It has the type `dump`, so the archive never continues it. */
   isDump: z.literal(true).optional(),
   keep: keepSchema.optional(),

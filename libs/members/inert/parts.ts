@@ -27,6 +27,13 @@ export function parseInert(text = ''): InertPart[] | undefined {
 export const withPartsOf = (...values: (string | undefined)[]): string =>
   formatInert(inertParts.filter((part) => values.some((value) => parseInert(value)?.includes(part))));
 
+/** What a backup turns off in the cluster that restores it: what was off in its own, and what would delete the restored data. */
+export function inertByBackup(
+  needs: { had?: { inert?: string | undefined } | undefined; wouldExpire?: true | undefined } | undefined,
+): string | undefined {
+  return needs?.wouldExpire ? withPartsOf(needs.had?.inert, 'expiry') : needs?.had?.inert;
+}
+
 export const invalidInert = (annotation: string): string =>
   `the annotation ${annotation} must be "none", or a comma-separated list of ${inertParts.join(', ')}`;
 

@@ -31,10 +31,13 @@ export const backupDriver: BackupDriver = {
       if (pair) throw kafkaError('KAFKA_TOPICS_COLLIDE', pair.sort().join(' and '));
       const version = await versionOf(brokers);
       const files: BackupFile[] = [];
+      let retentionMs: number | null = null;
       for (const topic of topics) {
         const lasts: bigint[] = [];
         for (let index = 0; index < topic.partitions; index++)
           lasts.push((await askAbout(brokers, topic, index, offsetAt(topic.name, index, ends.last))) ?? 0n);
+        if (topic.retentionMs !== undefined && lasts.some((last) => last > 0n))
+          retentionMs = Math.min(retentionMs ?? topic.retentionMs, topic.retentionMs);
         const readers = positions.filter((each) => each.topic === topic.name);
         const content = () => framesOf(openBrokers(kafka, hosts, access), topic, lasts, readers);
         const group = String(Math.floor((files.length * topicGroups) / topics.length));
@@ -49,6 +52,7 @@ export const backupDriver: BackupDriver = {
       return {
         version,
         from: 'the partition leaders',
+        retentionMs,
         parts: [
           ...files,
           asJson(topicsFile, () => savedTopics.parse(whole())),
