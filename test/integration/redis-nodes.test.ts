@@ -8,6 +8,7 @@ import { resourceTypes } from '../../libs/kube/object.ts';
 import { dataOf } from '../../libs/members/auth/password.ts';
 import { entriesOf } from '../../libs/members/objects/secret.ts';
 import { isHealthy, openRedisStand } from '../support/redis-stand.ts';
+import { until } from '../support/wait.ts';
 
 /** A Redis Cluster on real servers. */
 
@@ -79,6 +80,38 @@ test('a slot migration resumes after an interruption at any command', async () =
       `after ${commands} commands`,
     );
   }
+  await assertAllThere();
+});
+
+test("a key leaves its shard only once the receiver's replica has it", async (t) => {
+  const all = await look();
+  const [from, to, third] = all.filter(({ of }) => of === null);
+  const replica = all.find(({ of }) => of === to?.id);
+  assert.ok(from && to && third && replica);
+  const [source, target, copy] = [from, to, replica].map(({ ip }) => new Redis({ host: ip, port: 6379 }));
+  assert.ok(source && target && copy);
+  t.after(() => [source, target, copy].map((each) => each.disconnect()));
+  const key = (await source.randomkey()) ?? assert.fail();
+  const slot = Number(await source.cluster('KEYSLOT', key));
+  const counts = () =>
+    Promise.all([source, target, copy].map((each) => each.cluster('COUNTKEYSINSLOT', slot)));
+  // A key that has expired stays on the slot's list until Redis comes across it.
+  await source.set(`{${key}}brief`, '', 'PX', 1);
+  const ends = { from: { id: from.id, ip: from.ip }, to: [{ id: to.id, ip: to.ip }] };
+  const move = () => act('moveSlots', { ...ends, slots: [[slot, slot]], others: [third.ip] });
+
+  // A paused replica applies nothing, so it falls behind only with this migration.
+  await copy.call('CLIENT', 'PAUSE', 60_000, 'WRITE');
+  await move();
+  const [kept = 0, ...moved] = await counts();
+  assert.deepEqual([kept > 0, moved], [true, [0, 0]]);
+  assert.equal(await source.set(key, key), 'OK');
+
+  await copy.call('CLIENT', 'UNPAUSE');
+  await until('the slot has moved', async () => Object(await move()).outcome === 'done');
+  const [left, arrived = 0, replicated] = await counts();
+  assert.deepEqual([left, arrived > 0, replicated], [0, true, arrived]);
+  await passUntil(isHealthy);
   await assertAllThere();
 });
 

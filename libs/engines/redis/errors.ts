@@ -28,6 +28,7 @@ export const { make: redisError, is: isRedisError } = errorsOf(entries);
 
 /** Maps an ioredis error. `call` names the command and the address. */
 export function errorOf(error: unknown, call: string): QuorateError {
+  if (isRedisError(error, 'REDIS_REFUSED')) return error as QuorateError;
   const text = messageOf(error);
   const detail = `${call}: ${text}`;
   if ((error as Error).name !== 'ReplyError') return redisError('REDIS_UNREACHABLE', detail);

@@ -147,6 +147,8 @@ export interface Peer {
   ip: string;
   of: string | null;
   isVoter: boolean;
+  /** A majority of the primaries has found it unreachable. */
+  hasFailed?: boolean;
 }
 
 export const peersIn = (nodes: string): Peer[] =>
@@ -155,6 +157,7 @@ export const peersIn = (nodes: string): Peer[] =>
     ip,
     of,
     isVoter: slots.length > 0 && !flags.includes('fail'),
+    hasFailed: flags.includes('fail'),
   }));
 
 interface NodeLine {

@@ -40,4 +40,4 @@ function ties(facts: RedisFacts): Record<string, ReplicationLink> {
 const plan: typeof planCluster = (spec, facts, nowMs, onTrace) =>
   (hasOnePrimary(spec, facts) ? planPrimary : planCluster)(spec, facts, nowMs, onTrace);
 
-export const planner = { ...plannerFor(redisRules, 17, plan), ties };
+export const planner = { ...plannerFor(redisRules, 18, plan), ties };

@@ -33,6 +33,7 @@ import { usersIn } from '../users.ts';
 import { endClientSessions } from './client-sessions.ts';
 import { driftCheck } from './drift.ts';
 import { infoOf, shortenReadyCheck } from './info.ts';
+import { moveKeys, type Receiver } from './move-keys.ts';
 import { switchOver, type Target } from './switchover.ts';
 import { deleteUser, setUser } from './users.ts';
 import { settingsCheck } from './verify-settings.ts';
@@ -114,8 +115,10 @@ export interface ClusterCommands {
   giveSlot(slot: number, id: string): Promise<void>;
   /** Counts local keys in a slot, regardless of its owner. */
   countKeys(slot: number): Promise<number>;
-  /** Migrates up to `count` keys, replacing any left by an earlier attempt. Returns the number migrated. */
-  moveKeys(slot: number, ip: string, count: number): Promise<number>;
+  /** Migrates up to `count` keys, replacing any left by an earlier attempt. Returns 0 once none is left. See move-keys.ts. */
+  moveKeys(slot: number, ip: string, count: number, receiver?: Receiver): Promise<number>;
+  /** Deletes keys of a slot that it imports. The simulator has none. */
+  discardImported?(keys: Buffer[]): Promise<void>;
 }
 
 export const tlsOptions = (tls: TrustedName | undefined) =>
@@ -320,15 +323,13 @@ export const connectRedis: Connect = (ip, { timeoutMs, signal, username, passwor
     async countKeys(slot) {
       return Number(await cluster('COUNTKEYSINSLOT', slot));
     },
-    async moveKeys(slot, address, count) {
-      const keys = (await call('CLUSTER GETKEYSINSLOT', () =>
-        redis.callBuffer('CLUSTER', 'GETKEYSINSLOT', slot, count),
-      )) as Buffer[];
-      if (keys.length === 0) return 0;
+    moveKeys(slot, address, count, receiver) {
       const auth = password === undefined ? [] : ['AUTH', password];
       const where = [address, port, '', 0, moveTimeoutMs];
-      await call('MIGRATE', () => redis.call('MIGRATE', ...where, 'REPLACE', ...auth, 'KEYS', ...keys));
-      return keys.length;
+      return call('MIGRATE', () => moveKeys(redis, { slot, count, where, auth, receiver }));
+    },
+    async discardImported(keys) {
+      await call('UNLINK', () => redis.pipeline(keys.flatMap((key) => [['asking'], ['unlink', key]])).exec());
     },
     async configure(settings) {
       if (settings.size > 0)

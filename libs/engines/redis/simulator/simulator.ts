@@ -234,7 +234,7 @@ export function redisSimulator(backupShards = 0): RedisSimulator {
     return {
       ...refusing(
         ...(['REPLICAOF not allowed in cluster mode', 'lead', 'copy', 'needCopies'] as const),
-        ...(['position', 'handOver'] as const),
+        'handOver',
       ),
       ...aclCommands(found, factOf),
       async meet(address) {
@@ -265,6 +265,8 @@ export function redisSimulator(backupShards = 0): RedisSimulator {
         Object.assign(node, { isLinked: false, linkedTick: undefined });
         Object.assign(state, { of: id, follows: state.peers[id]?.ip, keys: {}, moving: {} });
       },
+      // Connected replicas get each write at once, so all offsets are equal.
+      position: async () => ({ history: (await found()).state.of ?? (await found()).state.id, offset: 0 }),
       async peers() {
         await found();
         return up().map(({ state: { id, of }, process: { ip } }) => ({ id, ip, of, isVoter: of === null }));

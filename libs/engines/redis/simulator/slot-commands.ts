@@ -70,7 +70,7 @@ export function slotCommands({ slots, found, known, up, violations }: CommandCon
       delete state.moving[slot];
     },
     countKeys: async (slot) => ((await found()).state.keys[slot] === undefined ? 0 : 1),
-    async moveKeys(slot, address) {
+    async moveKeys(slot, address, _count, receiver) {
       const { state } = await found();
       const target = up().find(({ process }) => process.ip === address);
       if (!target) throw refuse('IOERR error or timeout reading to target instance');
@@ -79,8 +79,13 @@ export function slotCommands({ slots, found, known, up, violations }: CommandCon
       const versionOf = ({ process }: Node) => serverVersion(process);
       if (compareMinors(versionOf(target), versionOf(await found())) < 0)
         throw refuse('Target instance replied with error: ERR DUMP payload version or checksum are wrong');
+      const ofTarget = up().filter((each) => each.state.of === target.state.id);
+      if (!receiver && ofTarget.some((each) => each.isLinked))
+        violations.push(
+          `${state.name} dropped the keys of slot ${slot} without waiting for the target's replicas`,
+        );
       // Like any write, it reaches the connected replicas at once.
-      const replicas = up().filter((each) => each.isLinked && each.state.of === target.state.id);
+      const replicas = ofTarget.filter((each) => each.isLinked);
       for (const each of [target, ...replicas]) each.state.keys[slot] = count;
       delete state.keys[slot];
       return 1;

@@ -18,10 +18,10 @@ test('an OOM error on a migration target is reported, and a higher memory settin
           await node.configure(settings);
           if (settings.get('maxmemory') === '8gb') roomy.add(ip);
         },
-        async moveKeys(slot, to, count) {
+        async moveKeys(slot, to, count, receiver) {
           const refusal = 'MIGRATE: ERR Target instance replied with error: OOM command not allowed';
           if ((await node.countKeys(slot)) > 0 && !roomy.has(to)) throw redisError('REDIS_REFUSED', refusal);
-          return node.moveKeys(slot, to, count);
+          return node.moveKeys(slot, to, count, receiver);
         },
       };
     };

@@ -120,6 +120,12 @@ export const migrationInterrupted: RedisSituation = {
     const targets = to.filter(isReachable);
     if (targets.length === 0)
       return { message: `${why} once ${about} responds`, about, requeueAfterMs: 1000 };
+    const away = targets.length === 1 ? replicasAway(world, targets[0]) : [];
+    // As a `change`, this wait is overtaken by the repair of those replicas.
+    if (away.length > 0) {
+      const message = `${why} once a replica of ${about} has connected`;
+      return { message, about: away, class: 'change', requeueAfterMs: 1000 };
+    }
     // Pending settings may be what the target needs: more memory, or a password.
     const settings = configReloaded.decide(world)?.steps ?? [];
     const steps = [
@@ -129,6 +135,12 @@ export const migrationInterrupted: RedisSituation = {
     return { message: why, about, steps, requeueAfterMs: 200 };
   },
 };
+
+/** The target's replicas that can return, if none is connected. A failover to one of them would lose the keys that move meanwhile. */
+function replicasAway({ ring }: World, target: Node | undefined): string[] {
+  const replicas = ring.nodes.filter((node) => node.of === target?.id && canReturn(node));
+  return replicas.some(({ report }) => report?.isLinked) ? [] : replicas.map(({ name }) => name);
+}
 
 /** An older version rejects keys from a newer one, so the rolling update must reach the target first. */
 const canImportFrom = (target: Node, { report }: ReachableNode): boolean =>

@@ -14,12 +14,14 @@ import {
 } from '../../../sdk/internal/engine.ts';
 import { ownUser } from '../account.ts';
 import type { Connect, RedisNode } from '../client/client.ts';
+import type { Receiver } from '../client/move-keys.ts';
 import { settingsOf, startOnly } from '../config.ts';
 import { isRedisError, redisError } from '../errors.ts';
 import { countOf, hasSlot, type NodeFact, type Range, shortId, slotsAtOnce } from '../facts.ts';
 import { primarySteps } from '../primary/steps/index.ts';
 import { redisRules } from '../rules.ts';
 import { rightsIn } from '../users.ts';
+import { receiverOf, replicatedWithinMs } from './receiver.ts';
 import { tlsSteps } from './tls.ts';
 
 /** Steps that act on Redis nodes. Each rechecks its preconditions before acting. */
@@ -313,7 +315,10 @@ export function redisSteps(
 
     async moveSlots({ from, to: candidates, slots, others }: MoveSlots, context): Promise<StepOutcome> {
       const { signal } = context;
-      const open = (ip: string) => connect(ip, { timeoutMs: 10_000, signal });
+      // A worker that stops still finishes its batch of keys, which would otherwise stay on both nodes.
+      const { signal: never } = new AbortController();
+      const open = (ip: string) => connect(ip, { timeoutMs: 10_000, signal: never });
+      const replicas: RedisNode[] = [];
       const to = await holderOf(slots, candidates, context);
       const [source, target, ...bystanders] = [from.ip, to.ip, ...others].map(open);
       if (!source || !target) throw new Error('the migration has no source or no target');
@@ -334,16 +339,17 @@ export function redisSteps(
           // An interrupted migration is finished in any case.
           if (has.moving.length + takes.moving.length === 0) throw error;
         });
+        for (const { ip, of, hasFailed } of await target.peers())
+          if (of === to.id && !hasFailed)
+            replicas.push(connect(ip, { timeoutMs: replicatedWithinMs, signal: never }));
+        const receiver = replicas.length > 0 ? receiverOf(target, replicas) : undefined;
+        // A replica that is known to be behind must not cost the source a pause.
+        await receiver?.awaitReplicas();
         const untilMs = now() + moveForMs;
         let moved = 0;
         while (left.length > 0 && (moved === 0 || now() < untilMs)) {
           const some = left.splice(0, slotsAtOnce);
-          const moves = some.map((slot) =>
-            moveSlot({ source, target, bystanders }, slot, from.id, to, has.slots),
-          );
-          // No migration may outlive the step, even if one fails.
-          const failed = (await Promise.allSettled(moves)).find(({ status }) => status === 'rejected');
-          if (failed) throw (failed as PromiseRejectedResult).reason;
+          await migrate({ source, target, bystanders, receiver, signal }, some, from.id, to, has.slots);
           moved += some.length;
         }
         return { outcome: 'done', detail: `${moved} slots` };
@@ -353,7 +359,7 @@ export function redisSteps(
           return { outcome: 'moved', detail: (error as Error).message };
         throw error;
       } finally {
-        for (const node of [source, target, ...bystanders]) node.close();
+        for (const node of [source, target, ...bystanders, ...replicas]) node.close();
       }
     },
   } satisfies ActionTable;
@@ -381,29 +387,57 @@ async function copyLibraries(source: RedisNode, target: RedisNode, isNew: boolea
 const isNotTaken = (error: unknown): boolean =>
   /target instance replied with error|FUNCTION (LIST|LOAD) on/i.test(messageOf(error));
 
+interface Migration {
+  source: RedisNode;
+  target: RedisNode;
+  bystanders: RedisNode[];
+  /** Absent if the target has no replica. */
+  receiver: Receiver | undefined;
+  signal: AbortSignal;
+}
+
 /**
- * Follows the Redis Cluster specification, "Live resharding": the target learns first that it owns the slot. Resumes
+ * Follows the Redis Cluster specification, "Live resharding": the target learns first that it owns a slot. Resumes
  * after an interruption at any point. `owned` are the source's slots.
  */
-async function moveSlot(
-  { source, target, bystanders }: { source: RedisNode; target: RedisNode; bystanders: RedisNode[] },
-  slot: number,
+async function migrate(
+  { source, target, bystanders, receiver, signal }: Migration,
+  slots: number[],
   from: string,
   to: End,
   owned: Range[],
 ): Promise<void> {
-  if (hasSlot(owned, slot)) {
+  // A slot that fails stays open, and holds up no other. No command may outlive the step.
+  const errors: unknown[] = [];
+  const attempt = (run: () => Promise<unknown>): Promise<unknown> => run().catch((error) => errors.push(error));
+  async function handOver(slot: number): Promise<void> {
+    if (hasSlot(owned, slot)) await target.giveSlot(slot, to.id);
+    // The source keeps its migration state even if it already knows the new owner.
+    await source.giveSlot(slot, to.id).catch((error: unknown) => {
+      // A source that lost its last slot may already be a replica, and learns the owner that way.
+      if (!isRedisError(error, 'REDIS_REFUSED')) throw error;
+    });
+    await Promise.all(bystanders.map((node) => node.giveSlot(slot, to.id).catch(() => undefined)));
+  }
+  const empty: number[] = [];
+  const filled: number[] = [];
+  async function open(slot: number): Promise<void> {
     await target.openSlot(slot, { from });
     await source.openSlot(slot, { to: to.id });
-    while ((await source.moveKeys(slot, to.ip, 100)) > 0);
-    await target.giveSlot(slot, to.id);
+    ((await source.countKeys(slot)) > 0 ? filled : empty).push(slot);
   }
-  // The source keeps its migration state even if it already knows the new owner.
-  await source.giveSlot(slot, to.id).catch((error: unknown) => {
-    // A source that lost its last slot may already be a replica, and learns the owner that way.
-    if (!isRedisError(error, 'REDIS_REFUSED')) throw error;
+
+  signal.throwIfAborted();
+  await Promise.all(slots.map((slot) => (hasSlot(owned, slot) ? attempt(() => open(slot)) : empty.push(slot))));
+  // One slot at a time, because a batch pauses all writes on the source.
+  await attempt(async () => {
+    for (const slot of filled) {
+      while ((await source.moveKeys(slot, to.ip, 100, receiver)) > 0) signal.throwIfAborted();
+      empty.push(slot);
+    }
   });
-  await Promise.all(bystanders.map((node) => node.giveSlot(slot, to.id).catch(() => undefined)));
+  await Promise.all(empty.map((slot) => attempt(() => handOver(slot))));
+  if (errors.length > 0) throw errors[0];
 }
 
 function* slotsIn(ranges: Range[]): Generator<number> {
