@@ -16,6 +16,7 @@ export const slowTests: string[] = [
   'test/copies/adopted-sources.test.ts',
   'test/copies/adoption-errors.test.ts',
   'test/copies/backup-holds.test.ts',
+  'test/copies/cut-off-primary.test.ts',
   'test/copies/exact-values.test.ts',
   'test/copies/mongodb-adoption.test.ts',
   'test/copies/mongodb-partial.test.ts',

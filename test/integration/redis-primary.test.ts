@@ -156,6 +156,22 @@ test('a switchover to a replica that does not catch up ends no session, and writ
   await passUntil(isHealthy);
 });
 
+test('a primary that reaches neither a replica nor Quorate ends its sessions', async (t) => {
+  await passUntil(isHealthy);
+  const { ip = '' } = (await primary()) ?? {};
+  const replicas = (await look()).filter(({ of }) => of !== null);
+  const client = connect(ip);
+  t.after(() => client.disconnect());
+  const session = await client.client('ID');
+  for (const { name } of replicas) servers.signal(name, 'SIGSTOP');
+  const isEnded = async () => (await client.client('ID').catch(() => undefined)) !== session;
+  await until('the session is ended', isEnded, 60_000).finally(() => {
+    for (const { name } of replicas) servers.signal(name, 'SIGCONT');
+  });
+  await passUntil(isHealthy);
+  assert.equal((await primary())?.ip, ip);
+});
+
 test('a frozen primary is failed over and rejoins as a replica: no replicated write is lost', async () => {
   const before = await primary();
   assert.ok(before);

@@ -71,7 +71,9 @@ export async function openRedisStand(
     const read: ReadEntries = (_kind, name) =>
       Object.fromEntries(Object.entries(secret(name)).map(([entry, value]) => [entry, Buffer.from(value)]));
     if (!pod || !container) return {};
-    return { ...environmentOf(pod, container, {}, read), PRIMARY: found?.podIP ?? '' };
+    const variables = environmentOf(pod, container, {}, read);
+    // Without a primary, the Service refuses connections, as does this member before its start.
+    return { ...variables, PRIMARY: variables['PRIMARY'] ? (found?.podIP ?? variables['POD_IP'] ?? '') : '' };
   }
 
   async function pass(): Promise<Plan> {

@@ -67,6 +67,8 @@ export interface ServerFact {
   behind?: Record<string, Behind>;
   /** Primary: a commit has been waiting for synchronous replication for seconds. */
   isAwaited: boolean;
+  /** Primary: its standbys are silent, so it will refuse clients unless its lease is renewed. See situations/lease.ts. */
+  isUnconfirmed?: true;
   /** Primary: the managed users and databases. */
   access: AccessFact;
   /** Primary: by database, the version of its extensions and init SQL, or a failed attempt and its error. */

@@ -63,6 +63,7 @@ import {
 } from './situations/cutover.ts';
 import { rollingBack, versionRefused } from './situations/downgrade.ts';
 import { failingOver, leaderOutdated, switchingOver } from './situations/failover.ts';
+import { leaseSteps } from './situations/lease.ts';
 import { limitsKept, limitsLowered, limitsRestored, wasRefusedEarlier } from './situations/limits.ts';
 import { collationCauses, localeCorrected, localeRefused } from './situations/locale.ts';
 import { accountMissing, deposed, joining, syncStandbysChanged, unready } from './situations/replication.ts';
@@ -144,11 +145,11 @@ function roleSteps(world: World, isChanging: boolean): Step[] {
   ];
 }
 
-/** Adds upkeep to whatever these situations decide: role labels, subscriptions, replication slots, Services and the PDB. */
+/** Adds upkeep to whatever these situations decide: the lease, role labels, subscriptions, replication slots, Services and the PDB. */
 const withRoleLabels = (situations: Situation<World>[]): Situation<World>[] =>
   amending(situations, (world, decided) => {
     const isChanging = isPrimaryChanging(world, decided);
-    const steps = roleSteps(world, isChanging);
+    const steps = [...(isChanging ? [] : leaseSteps(world)), ...roleSteps(world, isChanging)];
     const labelled = steps.length > 0 ? { ...decided, steps: [...steps, ...(decided.steps ?? [])] } : decided;
     return withEnsuredObjects(
       withDrainableReplica(world),

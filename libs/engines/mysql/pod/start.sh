@@ -119,5 +119,6 @@ $account_sql
 SQL
 owned passwords.sql
 . libs/engines/mysql/pod/time-zones.sh
+. libs/engines/mysql/pod/isolation.sh
 # A copy must not act for its source. Unlike OFF, DISABLED cannot be changed while the server runs.
 exec mysqld --defaults-file=/data/my.cnf --init-file=/data/passwords.sql ${INERT:+--event-scheduler=DISABLED --loose-federated=OFF}

@@ -52,6 +52,7 @@ import {
   processId,
   statusQuery,
   timeline,
+  unconfirmedWatch,
   visibleLocation,
 } from './query.ts';
 import { setUpDatabase } from './setup.ts';
@@ -78,6 +79,8 @@ export interface PostgresServer
   awaitReplay(position: Position): Promise<boolean>;
   /** The databases whose collations this image has in another version. `id` is the process. */
   staleCollations?(id: string, mayAsk: boolean): Promise<CollationCheck>;
+  /** Restarts the count of pod/isolation.sh. The simulator has none. */
+  renewLease?(): Promise<void>;
   /** The LSN that a replica has received. */
   reached(): Promise<Position>;
   /** The LSN visible to clients. On a primary it covers every acknowledged write. */
@@ -273,6 +276,10 @@ export const connectPostgres: Connect = (ip, options) => {
 
     awaitReplay: ({ bytes }) =>
       awaitTrue(`pg_last_wal_replay_lsn() >= '${locationOf(bytes)}'`, terminateBlockingQueries),
+
+    async renewLease() {
+      await ask(`SELECT pg_terminate_backend(pid) FROM ${unconfirmedWatch}`);
+    },
 
     staleCollations: (id, mayAsk) => recentStaleDatabases(`${ip} ${id}`, mayAsk ? ask : undefined),
 

@@ -74,6 +74,9 @@ export const isClosed = `position('${closedRule}' IN pg_read_file('${hbaFile}'))
 
 export const clientSessions = `SELECT pid FROM pg_stat_activity WHERE backend_type = 'client backend' AND usename <> '${ownRole}'`;
 
+/** See pod/isolation.sh. */
+export const unconfirmedWatch = `pg_stat_activity WHERE usename = '${ownRole}' AND application_name = 'quorate-unconfirmed'`;
+
 const walKeep = `(SELECT json_build_object('mib', bytes / 1048576, 'isRaised', altered IS NOT NULL)
   FROM pg_size_bytes(current_setting('wal_keep_size')) AS bytes,
     substring(pg_read_file('postgresql.auto.conf', 0, 1048576, true), '(?n)^wal_keep_size = ''(.)') AS altered
@@ -114,6 +117,7 @@ export const statusQuery = `SELECT json_build_object(
     WHERE state = 'streaming' AND application_name NOT IN ('${archiverName}', '${upgradeName}') AND replay_lag IS NOT NULL),
   'isAwaited', EXISTS (SELECT FROM pg_stat_activity WHERE wait_event = 'SyncRep'
     AND query_start < clock_timestamp() - interval '${timeoutSeconds} s'),
+  'isUnconfirmed', EXISTS (SELECT FROM ${unconfirmedWatch}),
   'users', ${managedUsers},
   'databases', ${managedDatabases},
   'setups', ${setups},
@@ -160,7 +164,9 @@ export interface MemberStatus
     | 'sentPercent'
     | 'standby'
     | 'isSuperseded'
+    | 'isUnconfirmed'
   > {
+  isUnconfirmed: boolean;
   standby: string | null;
   isSuperseded: boolean;
   lacksAccount: boolean;
@@ -203,6 +209,7 @@ export function factOf(answer: MemberStatus): ServerFact {
     setups: outcomes,
     standby,
     isSuperseded,
+    isUnconfirmed,
     locale,
     limits: running,
     hasLoweredLimits,
@@ -222,6 +229,7 @@ export function factOf(answer: MemberStatus): ServerFact {
     restartFor: (restartFor ?? []).toSorted(),
     ...(standby && { standby: { timeline: Number.parseInt(standby, 16) } }),
     ...(isPrimary && !standby && isSuperseded && { isSuperseded }),
+    ...(isUnconfirmed && { isUnconfirmed }),
     ...(locale && locale !== defaultLocale && { locale }),
     ...(isPrimary && !standby && isPausing && { hasPausedSubscriptions: true }),
     ...(running && { limits: running }),

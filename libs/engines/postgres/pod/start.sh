@@ -193,6 +193,8 @@ case "$SETTINGS" in *'# read-only standby of spec.source'*)
   ;;
 esac
 
+. libs/engines/postgres/pod/isolation.sh
+
 ending=
 child=
 holder=

@@ -110,6 +110,11 @@ export const postgresStep = declareSteps<PostgresActions, SharedStepName>()({
     disrupts: 'never',
     does: 'Raises `wal_keep_size` while a replica is away, and lowers it again afterwards.',
   },
+  renewLease: {
+    effect: 'none',
+    disrupts: 'never',
+    does: 'Tells a primary whose standbys are silent that it is still the primary, so that it keeps its clients.',
+  },
   lowerLimits: {
     effect: 'none',
     disrupts: 'never',

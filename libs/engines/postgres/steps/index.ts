@@ -315,6 +315,12 @@ export function postgresSteps(connect: Connect, passwordsOf: (ip: string) => Pas
         return done;
       }),
 
+    renewLease: (args: Process, context) =>
+      atSeen(args, context, async (server) => {
+        await server.renewLease?.();
+        return done;
+      }),
+
     restart: (args: Process, context) =>
       atSeen(args, context, async (server) => {
         await server.restart();

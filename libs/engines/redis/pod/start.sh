@@ -67,6 +67,7 @@ if [ -z "$PRIMARY" ]; then
   done >/dev/null 2>&1 &
 fi
 . libs/engines/redis/pod/cache.sh
+. libs/engines/redis/pod/isolation.sh
 version=$(redis-server --version)
 commands="# commands $({ echo "$version" /usr/local/lib/redis/modules/*.so; echo "$SETTINGS" | grep loadmodule; } | cksum)"
 # Another version or module brings other commands, and a rule for an unknown one stops the server. So the rules for optional
@@ -105,6 +106,7 @@ hex() { printf %s "$1" | od -An -v -tx1 | tr -d '\n' | sed 's/ /\\x/g'; }
   [ -z "$MEMBER_TLS" ] || printf 'tls-cluster %s\ntls-replication %s\ncluster-preferred-endpoint-type %s\n' \
     "$secure" "$secure" "$endpoint"
   printf 'user health on nopass +cluster|info +role\n'
+  [ -z "$PRIMARY" ] || printf 'user quorate.watch on >%s +info +client|kill\n' "$watch_password"
   echo "$commands"
   managed_users | for_these_commands
   if [ -n "$REDISCLI_AUTH" ]; then
