@@ -5,7 +5,7 @@ Labels that you set:
   kube: On a Secret with a kubeconfig. Registers a Kubernetes cluster under this id.
   upgrades-by: On a cluster. Names another namespace whose Upgrade resources may include this cluster.
 Annotations that you set on a cluster:
-  accept-loss: Accepts a permanent data loss. Set it to the value of `status.blocked.loss`. On a PostgreSQL cluster it stays in force until you remove it.
+  accept-loss: Accepts a permanent data loss. Set it to the value of `status.blocked.loss`. A value that names replication slots or a collation stays in force until you remove it.
   approval: "`required` holds every spec edit until its plan is approved."
   approved-plan: The hash of the approved plan.
   back-to: Confirms the rollback of a major upgrade to the version in the value. The writes since the upgrade are lost.
@@ -14,6 +14,7 @@ Annotations that you set on a cluster:
   retry: Set it to any new value to retry work that Quorate has stopped running with the reason `WorkerCrashed`.
   undo-restore: Set it to the name of an unfinished in-place Restore to return to the old data. Quorate then removes the annotation.
   maintenance-until: Opens a maintenance window until the time in the value.
+  rotate-ca: Replaces the cluster's own CA while TLS stays on. With the value `now`, applications get no time to reload their Secrets. Quorate removes it when the rotation begins.
   restart-at: A time. Once it has passed, the pods that are older than that time are restarted one at a time. You need not remove the annotation afterwards.
   promote: "`planned`, `forced` or `after:POSITION`. Promotes a cluster that follows `spec.source`. Quorate removes it afterwards."
   demote: "`planned` or `discard`. Makes the cluster a standby of `spec.source`. Quorate removes it afterwards."

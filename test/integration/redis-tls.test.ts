@@ -4,6 +4,8 @@ import { after, test } from 'node:test';
 import { Redis } from 'ioredis';
 import { tlsOptions } from '../../libs/engines/redis/client/client.ts';
 import { portFor } from '../../libs/engines/redis/ports.ts';
+import { redisResource } from '../../libs/engines/redis/resource.ts';
+import { resourceTypeOf } from '../../libs/kube/definition.ts';
 import { resourceTypes } from '../../libs/kube/object.ts';
 import { memberHost, memberNumber } from '../../libs/members/names.ts';
 import { entriesOf } from '../../libs/members/objects/secret.ts';
@@ -12,7 +14,7 @@ import { modeOf, onlyTls } from '../../libs/members/tls/modes.ts';
 import { isHealthy, openRedisStand } from '../support/redis-stand.ts';
 import { until } from '../support/wait.ts';
 
-/** Enables and disables TLS on a real Redis Cluster. */
+/** Enables TLS, rotates the CA and disables TLS on a real Redis Cluster. */
 
 const { kube, node, servers, specify, passUntil } = await openRedisStand();
 after(() => servers.stop());
@@ -40,9 +42,10 @@ async function sentTo(
   name: string,
   ip: string,
   isSecure: boolean,
+  authority = secret('example-tls')['ca.crt'] ?? '',
 ): Promise<{ hosts: string[]; ports: number[] }> {
   const tls = {
-    authority: secret('example-tls')['ca.crt'] ?? '',
+    authority,
     name: memberHost(cluster, memberNumber('example', name) ?? 0),
   };
   const client = new Redis({
@@ -104,6 +107,19 @@ test('redirects stay reachable while TLS is enabled', async () => {
   skipGracePeriod();
   await migrateUntil(() => areAll(onlyTls));
   await hears('all take clients with TLS', () => isServing(true));
+});
+
+test('the CA is replaced, and a client that has only the old one is then refused', async () => {
+  const [resource = assert.fail()] = kube.kept(resourceTypeOf(redisResource));
+  const before = secret('example-app')['ca.crt'];
+  resource.metadata.annotations = { ...resource.metadata.annotations, 'quorate.io/rotate-ca': 'now' };
+  await passUntil((plan) => {
+    assert.ok(modes().every((mode) => mode === onlyTls));
+    return isHealthy(plan);
+  }, 240_000);
+  await hears('all take clients with the new CA', () => isServing(true));
+  for (const { name, ip } of node.running())
+    assert.deepEqual((await sentTo(name, ip, true, before)).ports, []);
 });
 
 test('redirects stay reachable while TLS is disabled', async () => {

@@ -22,6 +22,7 @@ import { replicationBroken, sourceCheck, sourceRequest } from '../source/plan.ts
 import { fencing } from '../storage/disk-faults/fence.ts';
 import { awaitingDisks } from '../storage/disk-faults/status.ts';
 import { volumeAwaited, volumeLost } from '../storage/extra-volumes/loss.ts';
+import { caRotation } from '../tls/ca-rotation.ts';
 import { type Choice, hasOwnSteps, type World } from '../world.ts';
 
 /**
@@ -103,6 +104,7 @@ export function arbitrate<Where extends World>({
     (isIdle(ofRunbook) ? undefined : ofRunbook) ??
     // 5. From here on, the runbook is idle.
     as('finish', copyCheck(world, ofRunbook)) ??
+    as('request', mayRun(world, 'request') && caRotation(world, ofRunbook)) ??
     as('planned', podSpecProving(world, ofRunbook)) ??
     as('planned', mayRun(world, 'planned') && storageMove(world, ofRunbook, operation)) ??
     // 6. Reports.

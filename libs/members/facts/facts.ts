@@ -153,6 +153,8 @@ export interface CertificateFact {
   authority: PeriodFact;
   /** Fingerprint of the CA certificates stored with it. */
   trusts: string;
+  /** More than one CA is trusted. `authority` is the first. */
+  hasOtherCa?: true;
   /** Subject alternative names: DNS names and IP addresses. */
   names: string[];
   /** Set if the issuer chose a subject other than the Secret's name. */

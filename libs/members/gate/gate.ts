@@ -92,9 +92,10 @@ function targetOf(world: World, { subject = '' }: Step, effect: Effect): string 
  * Identifies the current password and certificates, as a part of a budget's key. So a restart for a new password or certificate
  * never counts as a repetition, however often they are rotated.
  */
-const rotationsOf = ({ facts: { password, certificates } }: World): string[] =>
+const rotationsOf = ({ facts: { password, certificates }, notes }: World): string[] =>
   [
     password?.ok && password.value?.version,
+    notes?.caRotation?.sinceMs,
     ...Object.values(certificates?.ok ? certificates.value.found : {}).map((each) => each?.own.fromMs),
   ]
     .flatMap((each) => (each ? String(each) : []))

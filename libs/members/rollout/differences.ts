@@ -6,6 +6,7 @@ import { isAsAsked, partsAsked, pvcMadeFor, pvcSizeOf } from '../objects/made-wi
 import type { Template } from '../rules.ts';
 import { amountOf } from '../spec/quantity.ts';
 import { commandAnnotations } from '../state/commands.ts';
+import { isRestartDueForCa } from '../tls/certificates.ts';
 import { pvcOfPod, type World } from '../world.ts';
 
 /**
@@ -22,6 +23,7 @@ export function differingFields(world: World, pod: PodFact): string[] {
   const { paths } = template;
   const found: string[] = [];
   if (isRestartDue(world, pod)) found.push(commandAnnotations.restartAt);
+  if (isRestartDueForCa(world, pod)) found.push(commandAnnotations.rotateCa);
   if (pod.image !== template.imageOf(pod.version)) found.push(paths.image);
   const { config } = template;
   if (config && pod.config !== config.text) found.push(config.path);

@@ -14,6 +14,8 @@ export const commandAnnotations = {
   demote: 'quorate.io/demote',
   /** The value that `Blocked` names. It allows one more cutover of a major upgrade. */
   retryCutover: 'quorate.io/retry-cutover',
+  /** `planned` or `now`. Quorate removes it when the rotation of the CA begins. */
+  rotateCa: 'quorate.io/rotate-ca',
 } as const;
 
 /** Quorate writes how the last promotion or demotion ended. */
@@ -27,6 +29,7 @@ export interface Commands {
   promote?: string;
   demote?: string;
   retryCutover?: string;
+  rotateCa?: string;
   restartAtMs?: number;
   maintenanceUntilMs?: number;
   /** The annotations whose value is not a time. */
@@ -37,7 +40,8 @@ const time = z.iso.datetime({ offset: true });
 
 /** `undefined` if there is none. */
 export function commandsIn(annotations: Record<string, string> = {}): Commands | undefined {
-  const { switchoverTo, restartAt, maintenanceUntil, promote, demote, retryCutover } = commandAnnotations;
+  const { switchoverTo, restartAt, maintenanceUntil, promote, demote, retryCutover, rotateCa } =
+    commandAnnotations;
   // A pod's creation time has whole seconds.
   const msOf = (name: string): number | undefined =>
     time.safeParse(annotations[name]).success
@@ -53,6 +57,7 @@ export function commandsIn(annotations: Record<string, string> = {}): Commands |
     ...(annotations[promote] && { promote: annotations[promote].slice(0, 4096) }),
     ...(annotations[demote] && { demote: annotations[demote].slice(0, 16) }),
     ...(annotations[retryCutover] && { retryCutover: annotations[retryCutover].slice(0, 300) }),
+    ...(annotations[rotateCa] && { rotateCa: annotations[rotateCa].slice(0, 16) }),
     ...(restartAtMs !== undefined && { restartAtMs }),
     ...(maintenanceUntilMs !== undefined && { maintenanceUntilMs }),
     ...(invalid.length > 0 && { invalid }),

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { sortedJson } from '../../reconciler/digest.ts';
 import { sourceState } from './source.ts';
-import { certificateFiles } from './tls.ts';
+import { caRotationState, certificateFiles } from './tls.ts';
 
 /**
  * Persisted operator state, which must survive the deletion of every pod, PVC and Service. It is an annotation of the
@@ -71,6 +71,7 @@ const stateSchema = z.object({
   upgradingFrom: z.string().optional(),
   /** Members may list each other under TLS addresses, with this certificate. */
   tls: certificateFiles.optional(),
+  caRotation: caRotationState.optional(),
   /** The voters' names, for databases that cannot report them without quorum. */
   voters: z.array(z.string()).optional(),
   /** The primary that Quorate chose, for databases without elections. */

@@ -124,6 +124,11 @@ export const sharedStep = declareSteps<SharedActions & ExpectedActions>()({
     disrupts: 'never',
     does: 'Issues or renews the certificate, and the CA if needed.',
   },
+  rotateCa: {
+    effect: 'none',
+    disrupts: 'never',
+    does: "Begins a stage of a CA rotation in the Secrets of the CA and of the members' certificate.",
+  },
   copyCertificate: {
     effect: 'none',
     disrupts: 'never',

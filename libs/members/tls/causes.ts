@@ -1,5 +1,7 @@
+import { annotateCommand } from '../advice.ts';
 import type { CertificateFact, PeriodFact } from '../facts/facts.ts';
 import type { Cause } from '../feature.ts';
+import { commandAnnotations } from '../state/commands.ts';
 import type { World } from '../world.ts';
 import {
   certificateFacts,
@@ -108,9 +110,11 @@ function howToRenew(world: World, isStillValid: boolean): string {
   return `see why Quorate cannot renew it: quorate events ${cluster.name} -n ${cluster.namespace}`;
 }
 
-function howToReplaceLostCa({ cluster, pods }: World, isStillValid: boolean): string {
+function howToReplaceLostCa(world: World, isStillValid: boolean): string {
+  const { cluster, pods } = world;
   const restore = `restore Secret ${caSecretName(cluster.name)}`;
-  if (isStillValid) return `${restore}; or remove spec.tls, wait, and set it again`;
+  if (isStillValid)
+    return `${restore}; or rotate the CA: ${annotateCommand(world, commandAnnotations.rotateCa, 'planned')}`;
   // Without a PVC, a member's data exists only in its pod, which must not be deleted.
   if (pods.some(({ claimName }) => claimName === null)) return restore;
   return `${restore}; or delete all pods of the cluster: they return with their data and a new CA`;

@@ -27,7 +27,7 @@ function isCurrent({ certificate, key }: Identity, name: string, authority: stri
 
 interface Wanted {
   address: Address;
-  /** The CA certificate that the members trust. */
+  /** The CA certificates that the members trust. The first signs. */
   authority: string | undefined;
   binding: { namespace: string; name: string };
 }
@@ -49,7 +49,7 @@ export async function clientPairOf(
   const present = await pairIn(binding.namespace, binding.name);
   if (isCurrent(present, commonName, authority)) return present;
   const ca = await pairIn(cluster.namespace, caSecretName(cluster.name));
-  if (ca.certificate !== authority || ca.key === '') return undefined;
+  if (!authority.includes(ca.certificate) || ca.key === '') return undefined;
   if (!mayIssue) return { certificate: `not ${present.certificate}`, key: '' };
   // Clocks of members may be behind.
   const validity = {

@@ -18,7 +18,8 @@ import { issuerSteps } from './issuer.ts';
  * 2. If cert-manager or the user provides the certificate, leave it to issuer.ts.
  * 3. Otherwise Quorate's own CA issues one: if there is none, if two thirds of its time have passed, or if it lacks a name.
  *
- * Invariant: no new CA is created while a running member trusts the former one, because the members would reject each other.
+ * Invariant: no new CA is created here while a running member trusts the former one, because the members would reject each other.
+ * Only ca-rotation.ts replaces a CA that is in use.
  */
 
 export function certificateSteps(world: World): Step[] {
@@ -26,7 +27,7 @@ export function certificateSteps(world: World): Step[] {
   const known = certificateFacts(world);
   if (!known) return [];
   const { secret } = ownCertificate(cluster.name);
-  const names = dnsNamesOf(world, template.issuesFor?.domain ?? clusterDomainOf(world));
+  const { names } = issueArgsOf(world);
 
   const ofOtherIssuer = issuerSteps(world, known, { name: secret, names, isUsed: isCertificateInUse(world) });
   if (ofOtherIssuer) return ofOtherIssuer;
@@ -36,6 +37,19 @@ export function certificateSteps(world: World): Step[] {
 
   const certificate = known.isForeign ? certificateIn(world, { secret }) : known.found[secret];
   return stepsOfOwnCa(world, certificate ?? undefined, known.hasAuthority, names);
+}
+
+/** What every issuance by the cluster's own CA needs. */
+export function issueArgsOf(
+  world: World,
+): Pick<IssueCertificate, 'authority' | 'certificate' | 'names' | 'nowMs'> {
+  const { template, cluster, rules, nowMs } = world;
+  return {
+    authority: metadata(rules, cluster, caSecretName(cluster.name)),
+    certificate: metadata(rules, cluster, ownCertificate(cluster.name).secret),
+    names: dnsNamesOf(world, template.issuesFor?.domain ?? clusterDomainOf(world)),
+    nowMs,
+  };
 }
 
 /** The names of `spec.tls.names` for which the certificate has yet to be issued. given.ts judges a user's own certificate. */
@@ -54,7 +68,7 @@ function stepsOfOwnCa(
   hasCa: boolean,
   names: string[],
 ): Step[] {
-  const { cluster, rules, nowMs } = world;
+  const { cluster, nowMs } = world;
   // Terminating pods do not count. So deleting all pods is a way to a new CA.
   const running = world.pods.filter(({ hasRun, deleting }) => hasRun && !deleting);
   const isCaTrusted = hasOwnCertificate({ ...world, pods: running });
@@ -63,10 +77,8 @@ function stepsOfOwnCa(
   if (why === undefined) return [];
   const { secret } = ownCertificate(cluster.name);
   const args: IssueCertificate = {
-    authority: metadata(rules, cluster, caSecretName(cluster.name)),
-    certificate: metadata(rules, cluster, secret),
-    names,
-    nowMs,
+    ...issueArgsOf(world),
+    ...(world.notes?.caRotation && { keepsOtherCas: true }),
     // Whether the step may create a CA.
     mayBegin: !isCaTrusted,
     renewsAuthority: certificate !== undefined && isRenewalDue(certificate.authority, nowMs),

@@ -66,6 +66,9 @@ export function withTlsMode<Where extends World>(
 /** The kubelet may take this long to update the files of a mounted Secret, in milliseconds. */
 const defaultGraceMs = 2 * 60_000;
 
+export const clientGraceMs = ({ spec }: Pick<World, 'spec'>): number =>
+  durationMs(String(spec.tls?.clientGracePeriod)) ?? defaultGraceMs;
+
 /**
  * Whether applications know how to connect: the binding Secret is current, and has been for `spec.tls.clientGracePeriod`. Until then,
  * members also accept the old way.
@@ -73,7 +76,7 @@ const defaultGraceMs = 2 * 60_000;
 export function isKnown({ facts: { binding }, spec, pods, nowMs }: World): boolean {
   if (!binding?.ok) return false;
   const { state, hasTls = false, changedAtMs = 0, portChangedAtMs = 0 } = binding.value ?? {};
-  const graceMs = durationMs(String(spec.tls?.clientGracePeriod)) ?? defaultGraceMs;
+  const graceMs = clientGraceMs({ spec });
   if (nowMs - changedAtMs < graceMs) return false;
   if (pods.length > 0)
     return nowMs - portChangedAtMs >= graceMs && state !== 'outdated' && state !== 'missing';

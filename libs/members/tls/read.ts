@@ -1,4 +1,5 @@
 import { X509Certificate } from 'node:crypto';
+import { pemsIn } from '../../certificates/bundle.ts';
 import { isNotFound } from '../../errors/catalogue.ts';
 import { type KubeCondition, type KubeObject, resourceTypes } from '../../kube/object.ts';
 import type { Answer, ObserveContext } from '../../reconciler/contract.ts';
@@ -69,7 +70,7 @@ export async function readCertificates(
     return {
       ...(isForeign && { isForeign }),
       found: Object.fromEntries(found),
-      hasAuthority: authority?.['tls.key'] !== undefined,
+      hasAuthority: Boolean(authority?.['tls.key']),
       ...(hasIssuer && { issuance: await readIssuance(rules, own.secret, context).catch(unread) }),
       ...(tls?.secret && { source: sourceFact(await read(tls.secret), await read(own.secret)) }),
       ...(issued?.[own.certificate] && !issued[own.authority] && { lacksAuthority: true as const }),
@@ -120,6 +121,7 @@ function certificateFact(files: CertificateFiles, entries: Record<string, string
       own: periodOf(own),
       authority: periodOf(new X509Certificate(authority)),
       trusts: digest(authority),
+      ...(pemsIn(authority).length > 1 && { hasOtherCa: true }),
       names: namesIn(own),
       ...(own.subject !== `CN=${files.secret}` && { subject: own.subject?.replaceAll('\n', ', ') ?? '' }),
     };

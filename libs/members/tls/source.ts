@@ -1,4 +1,5 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
+import { pemsIn } from '../../certificates/bundle.ts';
 import { digest } from '../../reconciler/digest.ts';
 
 /**
@@ -30,10 +31,7 @@ const usages = ['1.3.6.1.5.5.7.3.1', '1.3.6.1.5.5.7.3.2'];
 
 const versionOf = (entries: Entries): string => digest([entries['ca.crt'] ?? '', entries['tls.crt'] ?? '']);
 
-const certificatesIn = (pem = ''): X509Certificate[] =>
-  (pem.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? []).map(
-    (each) => new X509Certificate(each),
-  );
+const certificatesIn = (pem = ''): X509Certificate[] => pemsIn(pem).map((each) => new X509Certificate(each));
 
 /** Whether the chain in `tls.crt` of the first leads to a CA in `ca.crt` of the second. */
 function isTrusted(presented: Entries, trusting: Entries): boolean {

@@ -379,6 +379,7 @@ function drawOperation(drawing: Drawing): Step[] {
     [3, () => [{ do: 'delete-secret', name: random.pick(secrets) }]],
     [hasOwnSecrets && 4, () => [{ do: 'renew-secret', name: random.pick(['own-tls', 'own-password']) }]],
     [!('tls' in start) && 2, () => [{ do: 'age-certificate' }]],
+    [!('tls' in start) && 1, () => [{ do: 'rotate-ca' }]],
     [hasOwnSecrets && 1, () => [{ do: 'damage-certificate' }]],
     [hasOwnSecrets && 3, () => [{ do: 'expire-certificate' }]],
     ['pod' in start && 2, () => [{ do: 'fail-sidecars' }]],

@@ -1,4 +1,6 @@
-import { type Ca, caOf, createCa } from '../../../certificates/ca.ts';
+import { X509Certificate } from 'node:crypto';
+import { bundleOf } from '../../../certificates/bundle.ts';
+import { type Ca, caOf, createCa, type Validity } from '../../../certificates/ca.ts';
 import { type ResourceDefinition, resourceTypeOf } from '../../../kube/definition.ts';
 import { type KubeObject, type ObjectMeta, resourceTypes } from '../../../kube/object.ts';
 import type { ActContext, StepAction, StepOutcome } from '../../../reconciler/contract.ts';
@@ -22,6 +24,8 @@ export interface IssueCertificate {
   /** No CA is trusted yet, so a new one may be created. */
   mayBegin: boolean;
   renewsAuthority: boolean;
+  /** During a CA rotation, `ca.crt` has a second CA. */
+  keepsOtherCas?: true;
 }
 
 const dayMs = 24 * 3_600_000;
@@ -34,6 +38,8 @@ const validity = (nowMs: number, days: number) => ({
   notAfter: new Date(nowMs + days * dayMs),
 });
 
+export const caValidity = (nowMs: number): Validity => validity(nowMs, caDays);
+
 /** Issues or renews the members' certificate, and first creates the CA if there is none. */
 export async function issueCertificate(args: IssueCertificate, context: ActContext): Promise<StepOutcome> {
   const authority = await caFor(args, context);
@@ -43,8 +49,12 @@ export async function issueCertificate(args: IssueCertificate, context: ActConte
     { commonName: metadata.name, usages: ['server', 'client'], names },
     validity(nowMs, certificateDays),
   );
-  const entries = { 'tls.crt': issued.certificate, 'tls.key': issued.key, 'ca.crt': authority.certificate };
-  return keep(metadata, entries, context);
+  const { kube, key, signal } = context;
+  const present =
+    args.keepsOtherCas && (await kube.get(resourceTypes.secret, key.namespace, metadata.name, signal));
+  const bundle = bundleOf(authority.certificate, entriesOf(present)['ca.crt']);
+  const entries = { 'tls.crt': issued.certificate, 'tls.key': issued.key, 'ca.crt': bundle };
+  return keepSecret(metadata, entries, context);
 }
 
 export interface CopyCertificate {
@@ -61,7 +71,7 @@ export async function copyCertificate(args: CopyCertificate, context: ActContext
   const source = sourceFact(entries);
   if ('problem' in source || source.version !== args.version)
     return { outcome: 'moved', detail: `Secret ${args.from} has changed meanwhile` };
-  return keep(args.certificate, copyOf(entries), context);
+  return keepSecret(args.certificate, copyOf(entries), context);
 }
 
 export interface ChangeIssuer {
@@ -93,7 +103,7 @@ export const changeIssuer =
       const deleted = await deleteObject({ type: 'certificate', ...before }, context);
       if (deleted.outcome === 'moved') return deleted;
     }
-    const emptied = await keep(certificate, { 'tls.crt': '', 'tls.key': '', 'ca.crt': '' }, context);
+    const emptied = await keepSecret(certificate, { 'tls.crt': '', 'tls.key': '', 'ca.crt': '' }, context);
     if (emptied.outcome !== 'done') return emptied;
     const { uid } = emptied.object ?? {};
     const shared = await patchSeen(
@@ -121,7 +131,8 @@ async function caFor(
       return secret && !isOfPredecessor(secret, owner ?? {}) ? secret : undefined;
     }),
   );
-  const { 'tls.crt': certificate, 'tls.key': before } = entriesOf(present);
+  // Both are empty while a lost CA is being replaced.
+  const [certificate, before] = ['tls.crt', 'tls.key'].map((name) => entriesOf(present)[name] || undefined);
   if (issued && !isMadeFor(issued, key, owner?.uid)) throw nameTaken('secret', ofMembers.name);
   // A manually restored CA is recognized by the certificates that it signed.
   const isTrusted = certificate !== undefined && certificate === entriesOf(issued)['ca.crt'];
@@ -130,14 +141,19 @@ async function caFor(
     return caOf({ certificate, key: before });
   if (before === undefined && !mayBegin)
     return { outcome: 'moved', detail: `Secret ${metadata.name} is gone, and the members trust its CA` };
-  // Reuse the key, so that the old and new CA certificates validate each other's certificates.
-  const authority = await createCa(metadata.name, validity(nowMs, caDays), before);
-  const kept = await keep(metadata, { 'tls.crt': authority.certificate, 'tls.key': authority.key }, context);
+  // Reuse the name and the key, so that the old and new CA certificates validate each other's certificates.
+  const name = certificate && before && /^CN=(.*)$/.exec(new X509Certificate(certificate).subject)?.[1];
+  const authority = await createCa(name || metadata.name, caValidity(nowMs), before);
+  const kept = await keepSecret(
+    metadata,
+    { 'tls.crt': authority.certificate, 'tls.key': authority.key },
+    context,
+  );
   return kept.outcome === 'done' ? authority : kept;
 }
 
 /** Writes the Secret atomically, so that key and certificate always match. */
-async function keep(
+export async function keepSecret(
   metadata: ObjectMeta,
   entries: Record<string, string>,
   context: ActContext,

@@ -5,6 +5,7 @@ import type { Rules } from '../../rules.ts';
 import { bindUser, expireUserPassword, generateUserPassword } from '../../tenants/secrets.ts';
 import { forResource, recordTenants, reportTenants } from '../../tenants/status.ts';
 import { applyBinding } from './binding.ts';
+import { rotateCa } from './ca-rotation.ts';
 import { changeIssuer, copyCertificate, issueCertificate } from './certificate.ts';
 import { recordDisks } from './disks.ts';
 import { generatePassword } from './generated-password.ts';
@@ -69,6 +70,7 @@ export const sharedSteps = (rules: Rules) =>
     changePassword,
     keepPassword,
     issueCertificate,
+    rotateCa,
     copyCertificate,
     changeIssuer: changeIssuer(rules.resource),
     applyCertificate: applyObject,
