@@ -409,7 +409,8 @@ async function migrate(
 ): Promise<void> {
   // A slot that fails stays open, and holds up no other. No command may outlive the step.
   const errors: unknown[] = [];
-  const attempt = (run: () => Promise<unknown>): Promise<unknown> => run().catch((error) => errors.push(error));
+  const attempt = (run: () => Promise<unknown>): Promise<unknown> =>
+    run().catch((error) => errors.push(error));
   async function handOver(slot: number): Promise<void> {
     if (hasSlot(owned, slot)) await target.giveSlot(slot, to.id);
     // The source keeps its migration state even if it already knows the new owner.
@@ -428,7 +429,9 @@ async function migrate(
   }
 
   signal.throwIfAborted();
-  await Promise.all(slots.map((slot) => (hasSlot(owned, slot) ? attempt(() => open(slot)) : empty.push(slot))));
+  await Promise.all(
+    slots.map((slot) => (hasSlot(owned, slot) ? attempt(() => open(slot)) : empty.push(slot))),
+  );
   // One slot at a time, because a batch pauses all writes on the source.
   await attempt(async () => {
     for (const slot of filled) {
