@@ -19,6 +19,7 @@ import { companions, sidecar } from './values.ts';
 /** A history follows from its seed alone, and never from what the cluster did. */
 
 interface Drawing {
+  seed: number;
   random: Random;
   engine: Engine;
   start: Fields;
@@ -57,6 +58,7 @@ export async function drawHistory(
   const isFinal = (spec: Fields) =>
     name === 'redis' && 'allowUnauthenticated' in (base['allowUnauthenticated'] ? spec : {});
   const drawing = {
+    seed,
     random,
     engine,
     start,
@@ -378,8 +380,7 @@ function drawOperation(drawing: Drawing): Step[] {
     [byHand.length > 0 && 4, () => [{ do: 'by-hand', name: random.pick(byHand), member: memberOf(random) }]],
     [3, () => [{ do: 'delete-secret', name: random.pick(secrets) }]],
     [hasOwnSecrets && 4, () => [{ do: 'renew-secret', name: random.pick(['own-tls', 'own-password']) }]],
-    [!('tls' in start) && 2, () => [{ do: 'age-certificate' }]],
-    [!('tls' in start) && 1, () => [{ do: 'rotate-ca' }]],
+    [!('tls' in start) && 2, () => [{ do: drawing.seed % 2 ? 'rotate-ca' : 'age-certificate' }]],
     [hasOwnSecrets && 1, () => [{ do: 'damage-certificate' }]],
     [hasOwnSecrets && 3, () => [{ do: 'expire-certificate' }]],
     ['pod' in start && 2, () => [{ do: 'fail-sidecars' }]],

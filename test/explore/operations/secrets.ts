@@ -73,7 +73,8 @@ export const secrets: Record<string, Operation> = {
     async run(run) {
       const { cluster, round, application } = run;
       const before = application.binding['ca.crt'];
-      if (!cluster.secret(cluster.secretName('ca')) || !before) return;
+      // It waits for a healthy cluster, and a fault of this round lasts until after this step.
+      if (!cluster.secret(cluster.secretName('ca')) || !before || round.steps > 1) return;
       round.callFor('restart');
       round.undisturbed = undefined;
       await cluster.annotate('quorate.io/rotate-ca', 'planned');
