@@ -116,6 +116,8 @@ test('a restore needs room for a dump twice, and for the archive', async () => {
 test('a recovery notices that the archive still grows', async () => {
   const store = folderStore(join(folder, 'growing'));
   await backUp(store, 'a');
+  // The archive must end after the backup, however long the earlier tests took.
+  confirmations += Math.ceil((Date.now() - begunMs) / 10_000);
   await keep(store, 'first', 'a 0 one!');
   const job = { ...place, home: 'shop/ns/orders', replays: true };
   const find = (pause: () => Promise<unknown>) => findForRecovery(job, store, signal, pause);

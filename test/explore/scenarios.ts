@@ -122,6 +122,7 @@ export const scenarios: Record<string, Scenario> = {
       steps: [
         { do: 'probe-as-stranger' },
         ...when(name !== 'app', { do: 'capture-traffic' }),
+        ...onLeader('isolate-with-clients'),
         ...onLeader('delete-all-pods'),
         ...[{ do: 'power-off-all' }, settle],
         ...[{ do: 'recreate' }, settle],

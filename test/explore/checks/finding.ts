@@ -8,6 +8,7 @@ export const checkOf = {
   'writes-stopped': 2,
   'connection-stuck': 2,
   'stale-read': 2,
+  'deposed-serves': 2,
   'available-untrue': 3,
   'unavailable-untrue': 3,
   'ready-untrue': 3,

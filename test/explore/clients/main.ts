@@ -88,6 +88,19 @@ const calls = {
     await connection.begin();
     await connection.write({ lane: 0, key, value: 'x' });
   },
+  /** Reads on one connection until that fails. Returns when the last answer came, and when it ended. */
+  readUntilError: (seconds: number) =>
+    connected(binding, async (connection) => {
+      let answeredMs = 0;
+      const read = async (): Promise<void> => {
+        for (const endMs = Date.now() + seconds * 1000; Date.now() < endMs; await sleep(200)) {
+          await connection.read?.('any');
+          answeredMs = Date.now();
+        }
+      };
+      await Promise.race([read().catch(() => undefined), sleep(seconds * 1000)]);
+      return { answeredMs, endedMs: Date.now() };
+    }),
   writeAs,
   logIn: (as: Binding) => connected(as, async () => true),
   /** Returns whether the driver has `read`. */

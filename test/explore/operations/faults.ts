@@ -1,8 +1,9 @@
 import { rm, statfs } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { KubeObject } from '../../../libs/kube/object.ts';
+import { resourceTypes } from '../../../libs/kube/object.ts';
 import { allNodes, execute, nodesInZoneOf, onNode, script } from '../../kubernetes/nodes.ts';
-import { isTrue, nodeOf, type Seen, serverOf } from '../checks/objects.ts';
+import { isPrimary, isTrue, nodeOf, type Seen, serverOf } from '../checks/objects.ts';
 import type { Run } from '../run/run.ts';
 import type { Operation, Reach } from './operation.ts';
 
@@ -210,6 +211,34 @@ export const faults: Record<string, Fault> = {
     // An App's members need not know each other.
     if (peers.length > 0 && (await isolate(run, pod, peers)) && engine.name !== 'app')
       run.round.isolated = { uid: pod.metadata.uid, peers };
+  }),
+  /** Only clients still reach it. Those of a primary must get an error, because another member takes its place. */
+  'isolate-with-clients': fault(1, 'pod', async (run, pod) => {
+    const { cluster, application, round, timeline } = run;
+    const { bench } = cluster.place;
+    const ofQuorate =
+      bench.kubernetes === 'real' ? await cluster.list(resourceTypes.pod, bench.operatorNamespace) : [];
+    const others = [...cluster.pods, ...ofQuorate].filter(
+      ({ metadata }) => metadata.uid !== pod.metadata.uid,
+    );
+    const isJudged = isPrimary(pod) && round.steps === 1 && cluster.members.length > 2;
+    const reading = isJudged ? run.attempt(application.readUntilError(45)) : undefined;
+    await run.sleep(2000);
+    if (
+      !(await isolate(
+        run,
+        pod,
+        others.flatMap(({ status }) => status?.podIP ?? []),
+      ))
+    )
+      return;
+    const cutMs = Date.now();
+    round.silence ??= 'lasting';
+    const { answeredMs = 0, endedMs = 0 } = (await reading) ?? {};
+    if (answeredMs === 0) return;
+    const evidence = `a client of ${pod.metadata.name} went without an error for ${((endedMs - cutMs) / 1000).toFixed(1)} s`;
+    timeline.add('result', evidence);
+    if (endedMs - cutMs > 15_000) run.report([{ rule: 'deposed-serves', evidence }]);
   }),
   'hang-disk': fault(3, 'pod', (run, pod, pvc) => {
     run.round.silence ??= 'lasting';

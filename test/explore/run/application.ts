@@ -146,6 +146,10 @@ export class Application {
     return Promise.all(attempts).finally(client.stop);
   }
 
+  readUntilError(seconds: number): Promise<{ answeredMs: number; endedMs: number }> {
+    return this.#client.call('readUntilError', seconds);
+  }
+
   /** Writes without a pause for so long. Returns the writes per second. */
   saturate(seconds: number): Promise<number> {
     return this.#client.call('saturate', seconds);
