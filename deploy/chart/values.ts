@@ -35,9 +35,12 @@ const policies = group(
     forbidHostNetwork: policy('Refuses `spec.hostNetwork`.'),
     forbidExternalAccess: policy('Refuses `spec.externalAccess`, and external `spec.listeners`.'),
     forbidClusterIssuers: policy('Refuses a ClusterIssuer in `spec.tls.issuerRef`.'),
-    forbidBorrowedSecrets: policy(
-      'Refuses a User whose `spec.secret` names a Secret that its author may not read.',
-    ),
+    forbidBorrowedSecrets: z
+      .boolean()
+      .default(true)
+      .describe(
+        'Refuses a User whose `spec.secret` names a Secret that its author may not read. It applies in all managed namespaces, whatever `namespaceSelector` says.',
+      ),
     allowedImages: z
       .array(z.string().min(1))
       .default([])
@@ -47,7 +50,9 @@ const policies = group(
     namespaceSelector: z
       .record(z.string(), z.unknown())
       .default({})
-      .describe('Label selector of the namespaces in which the rules apply. If empty, they apply in all.'),
+      .describe(
+        'Label selector of the namespaces in which the other rules apply. If empty, they apply in all.',
+      ),
   },
 );
 

@@ -20472,6 +20472,31 @@ spec:
       message: spec.deletionProtection is true. Set it to false first
       reason: Forbidden
 ---
+# Source: quorate/templates/user-secrets-policy.yaml
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: quorate-quorate-user-secrets
+  labels:
+    app.kubernetes.io/name: quorate
+    app.kubernetes.io/instance: quorate
+    app.kubernetes.io/component: user-secrets
+    app.kubernetes.io/version: "0.6.0"
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+      - apiGroups: ["quorate.io"]
+        apiVersions: ["*"]
+        resources: ["users"]
+        operations: ["CREATE","UPDATE"]
+  validations:
+    # Quorate copies the value into the User's binding. Any other edit of the spec could send it to another cluster.
+    - expression: >-
+        !has(object.spec.secret) || (oldObject != null && oldObject.spec == object.spec)
+        || authorizer.group('').resource('secrets').namespace(request.namespace).name(object.spec.secret).check('get').allowed()
+      message: "policies.forbidBorrowedSecrets: you may not read the Secret in spec.secret. Remove it, and Quorate generates a password"
+---
 # Source: quorate/templates/adoption-guard.yaml
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
@@ -20498,4 +20523,18 @@ metadata:
     app.kubernetes.io/version: "0.6.0"
 spec:
   policyName: quorate-quorate-deletion-protection
+  validationActions: [Deny]
+---
+# Source: quorate/templates/user-secrets-policy.yaml
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: quorate-quorate-user-secrets
+  labels:
+    app.kubernetes.io/name: quorate
+    app.kubernetes.io/instance: quorate
+    app.kubernetes.io/component: user-secrets
+    app.kubernetes.io/version: "0.6.0"
+spec:
+  policyName: quorate-quorate-user-secrets
   validationActions: [Deny]

@@ -208,6 +208,21 @@ describe('the values of the chart', () => {
     );
   });
 
+  test('keeps Users from borrowing Secrets in every namespace, unless that is turned off', async () => {
+    const bindingIn = (objects: KubeObject[]) =>
+      objects.find(
+        ({ kind, metadata }) => kind.endsWith('PolicyBinding') && metadata.name.endsWith('-user-secrets'),
+      )?.['spec'];
+    const everywhere = { policyName: 'quorate-quorate-user-secrets', validationActions: ['Deny'] };
+    const namespaceSelector = { matchLabels: { tenant: 'true' } };
+    assert.deepEqual(bindingIn(await render({})), everywhere);
+    assert.deepEqual(
+      bindingIn(await render({ policies: { requireTls: true, namespaceSelector } })),
+      everywhere,
+    );
+    assert.equal(bindingIn(await render({ policies: { forbidBorrowedSecrets: false } })), undefined);
+  });
+
   test('refuses a Kubernetes without admission policies', async () => {
     await assert.rejects(render({}, '1.29.15'), /requires kubeVersion: >=1\.30/);
   });

@@ -83,7 +83,9 @@ test("the bundle's operator applies the admission policies before anything else,
   assert.deepEqual(
     applied.toSorted(),
     ['validatingadmissionpolicies', 'validatingadmissionpolicybindings'].flatMap((resource) =>
-      ['adoption-guard', 'deletion-protection'].map((name) => `200 PATCH ${resource} quorate-${name}`),
+      ['adoption-guard', 'deletion-protection', 'user-secrets'].map(
+        (name) => `200 PATCH ${resource} quorate-${name}`,
+      ),
     ),
   );
 });

@@ -339,12 +339,13 @@ policies:
   forbidExternalAccess: false
   # Refuses a ClusterIssuer in `spec.tls.issuerRef`.
   forbidClusterIssuers: false
-  # Refuses a User whose `spec.secret` names a Secret that its author may not read.
-  forbidBorrowedSecrets: false
+  # Refuses a User whose `spec.secret` names a Secret that its author may not read. It applies in all
+  # managed namespaces, whatever `namespaceSelector` says.
+  forbidBorrowedSecrets: true
   # Prefixes of the images that a spec may name, e.g. `example.com/databases/`. If empty, all are
   # allowed.
   allowedImages: []
-  # Label selector of the namespaces in which the rules apply. If empty, they apply in all.
+  # Label selector of the namespaces in which the other rules apply. If empty, they apply in all.
   namespaceSelector: {}
 
 # PodDisruptionBudgets for the size `replicated`. A node drain evicts one pod per service at a time.

@@ -148,15 +148,7 @@ test('each policy refuses with its name, and a cluster from before it can still 
   );
 });
 
-test('forbidBorrowedSecrets lets a User name only a Secret that its author may read', async () => {
-  const rendered = await helmOf(stage.bench)(
-    ...['template', 'borrowed', 'deploy/helm/quorate', '--namespace', namespace],
-    ...['--set', 'policies.forbidBorrowedSecrets=true', '--show-only', 'templates/user-secrets-policy.yaml'],
-  );
-  for (const object of parseAllDocuments(rendered).map((each) => each.toJS())) {
-    await stage.apply(object);
-    after(() => stage.feed('delete', object));
-  }
+test('by default, a User may name only a Secret that its author may read', async () => {
   const rights = {
     users: ['--verb=get,create,patch', '--resource=users.quorate.io'],
     own: ['--verb=get', '--resource=secrets', '--resource-name=own'],

@@ -1,7 +1,6 @@
-{{- $policies := .Values.policies | default dict }}
-{{- if $policies.forbidBorrowedSecrets }}
+{{- if ne (toString (.Values.policies).forbidBorrowedSecrets) "false" }}
 {{- $rules := list (dict "apiGroups" (list "quorate.io") "resources" (list "users") "operations" (list "CREATE" "UPDATE")) }}
-{{- include "quorate.admissionPolicy" (dict "root" $ "name" "user-secrets" "rules" $rules "namespaceSelector" $policies.namespaceSelector) }}
+{{- include "quorate.admissionPolicy" (dict "root" $ "name" "user-secrets" "rules" $rules) }}
   validations:
     # Quorate copies the value into the User's binding. Any other edit of the spec could send it to another cluster.
     - expression: >-
