@@ -64,17 +64,8 @@ for (const resource of definitions) {
   generate(`deploy/crds/${name}.yaml`, `${madeFromSchemas}${yamlOf(crd)}`);
   generate(
     `${chart}/templates/crds/${name}.yaml`,
-    `${madeFromSchemas}{{- if .Values.crds.install }}\n${withInitialStatus(yamlOf(kept(crd)))}{{- end }}\n`,
+    `${madeFromSchemas}{{- if .Values.crds.install }}\n${yamlOf(kept(crd))}{{- end }}\n`,
   );
-}
-
-/** kstatus takes a resource without a status for ready. */
-function withInitialStatus(crd: string): string {
-  const indent = ' '.repeat(12);
-  // Some kinds always have one.
-  if (crd.includes(' observedGeneration: -1')) return crd;
-  const initial = `{{- if .Values.crds.initialStatus }}\n${indent}  default: { observedGeneration: -1 }\n{{- end }}\n`;
-  return crd.replace(`\n${indent}status:\n`, (line) => line + initial);
 }
 
 /** Deleting a CRD deletes every cluster of its kind, so Helm must keep it. */

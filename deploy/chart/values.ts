@@ -261,12 +261,6 @@ export const values = z.strictObject({
       .boolean()
       .default(true)
       .describe('Installs the CRDs with this release. Uninstalling keeps them and all clusters.'),
-    initialStatus: z
-      .boolean()
-      .default(false)
-      .describe(
-        'Gives new resources `status.observedGeneration: -1`, so that Flux and `helm --wait` wait for them (docs/operations/gitops.md).',
-      ),
   }),
   userRoles: group(
     "ClusterRoles that add Quorate's kinds to `view`, `edit` and `admin` (docs/operations/tenants.md).",

@@ -823,6 +823,8 @@ spec:
               required:
                 - image
             status:
+              default:
+                observedGeneration: -1
               type: object
               properties:
                 conditions:

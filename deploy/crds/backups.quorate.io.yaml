@@ -226,6 +226,8 @@ spec:
               required:
                 - cluster
             status:
+              default:
+                observedGeneration: -1
               type: object
               properties:
                 conditions:

@@ -963,6 +963,8 @@ spec:
                   description: "Backups go to the bucket without backup.encryption: whoever reads the bucket reads the data."
                   type: boolean
             status:
+              default:
+                observedGeneration: -1
               type: object
               properties:
                 conditions:

@@ -150,6 +150,8 @@ spec:
                 - etcdEndpoints
                 - storageType
             status:
+              default:
+                observedGeneration: -1
               type: object
               properties:
                 conditions:

@@ -876,6 +876,8 @@ spec:
               required:
                 - size
             status:
+              default:
+                observedGeneration: -1
               type: object
               properties:
                 conditions:

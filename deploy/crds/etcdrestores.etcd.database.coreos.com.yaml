@@ -128,6 +128,8 @@ spec:
                 - etcdCluster
                 - backupStorageType
             status:
+              default:
+                observedGeneration: -1
               type: object
               properties:
                 conditions:

@@ -117,6 +117,8 @@ spec:
                 - executor
                 - storageProvider
             status:
+              default:
+                observedGeneration: -1
               type: object
               properties:
                 conditions:

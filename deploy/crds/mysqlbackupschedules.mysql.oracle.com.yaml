@@ -127,6 +127,8 @@ spec:
                 - schedule
                 - backupTemplate
             status:
+              default:
+                observedGeneration: -1
               type: object
               properties:
                 conditions:

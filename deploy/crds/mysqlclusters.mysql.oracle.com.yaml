@@ -1428,6 +1428,8 @@ spec:
                   type: boolean
               x-kubernetes-preserve-unknown-fields: true
             status:
+              default:
+                observedGeneration: -1
               type: object
               properties:
                 conditions:

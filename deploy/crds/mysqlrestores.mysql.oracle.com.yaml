@@ -66,6 +66,8 @@ spec:
                 - cluster
                 - backup
             status:
+              default:
+                observedGeneration: -1
               type: object
               properties:
                 conditions:

@@ -1500,6 +1500,8 @@ spec:
                   description: Connects to a source outside Kubernetes without TLS, and so without verifying it.
                   type: boolean
             status:
+              default:
+                observedGeneration: -1
               type: object
               properties:
                 conditions:

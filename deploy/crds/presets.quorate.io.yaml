@@ -70,6 +70,8 @@ spec:
               required:
                 - kind
             status:
+              default:
+                observedGeneration: -1
               type: object
               properties:
                 conditions:

@@ -314,6 +314,8 @@ spec:
               required:
                 - cluster
             status:
+              default:
+                observedGeneration: -1
               type: object
               properties:
                 conditions:

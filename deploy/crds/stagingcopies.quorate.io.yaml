@@ -74,6 +74,8 @@ spec:
                 - of
                 - mask
             status:
+              default:
+                observedGeneration: -1
               type: object
               properties:
                 conditions:

@@ -81,6 +81,8 @@ spec:
                 - kind
                 - to
             status:
+              default:
+                observedGeneration: -1
               type: object
               properties:
                 conditions:

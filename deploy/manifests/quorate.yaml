@@ -1083,6 +1083,8 @@ spec:
               required:
                 - image
             status:
+              default:
+                observedGeneration: -1
               type: object
               properties:
                 conditions:
@@ -1776,6 +1778,8 @@ spec:
               required:
                 - cluster
             status:
+              default:
+                observedGeneration: -1
               type: object
               properties:
                 conditions:
@@ -2881,6 +2885,8 @@ spec:
                   description: "Backups go to the bucket without backup.encryption: whoever reads the bucket reads the data."
                   type: boolean
             status:
+              default:
+                observedGeneration: -1
               type: object
               properties:
                 conditions:
@@ -3717,6 +3723,8 @@ spec:
                 - etcdEndpoints
                 - storageType
             status:
+              default:
+                observedGeneration: -1
               type: object
               properties:
                 conditions:
@@ -4706,6 +4714,8 @@ spec:
               required:
                 - size
             status:
+              default:
+                observedGeneration: -1
               type: object
               properties:
                 conditions:
@@ -5284,6 +5294,8 @@ spec:
                 - etcdCluster
                 - backupStorageType
             status:
+              default:
+                observedGeneration: -1
               type: object
               properties:
                 conditions:
@@ -6861,6 +6873,8 @@ spec:
                   description: Connects to a source outside Kubernetes without TLS, and so without verifying it.
                   type: boolean
             status:
+              default:
+                observedGeneration: -1
               type: object
               properties:
                 conditions:
@@ -8432,6 +8446,8 @@ spec:
                   description: Connects to a source outside Kubernetes without TLS, and so without verifying it.
                   type: boolean
             status:
+              default:
+                observedGeneration: -1
               type: object
               properties:
                 conditions:
@@ -9016,6 +9032,8 @@ spec:
                 - executor
                 - storageProvider
             status:
+              default:
+                observedGeneration: -1
               type: object
               properties:
                 conditions:
@@ -9257,6 +9275,8 @@ spec:
                 - schedule
                 - backupTemplate
             status:
+              default:
+                observedGeneration: -1
               type: object
               properties:
                 conditions:
@@ -10785,6 +10805,8 @@ spec:
                   type: boolean
               x-kubernetes-preserve-unknown-fields: true
             status:
+              default:
+                observedGeneration: -1
               type: object
               properties:
                 conditions:
@@ -11318,6 +11340,8 @@ spec:
                 - cluster
                 - backup
             status:
+              default:
+                observedGeneration: -1
               type: object
               properties:
                 conditions:
@@ -12246,6 +12270,8 @@ spec:
                   description: Connects to a source outside Kubernetes without TLS, and so without verifying it.
                   type: boolean
             status:
+              default:
+                observedGeneration: -1
               type: object
               properties:
                 conditions:
@@ -14213,6 +14239,8 @@ spec:
                   description: Connects to a source outside Kubernetes without TLS, and so without verifying it.
                   type: boolean
             status:
+              default:
+                observedGeneration: -1
               type: object
               properties:
                 conditions:
@@ -14750,6 +14778,8 @@ spec:
               required:
                 - kind
             status:
+              default:
+                observedGeneration: -1
               type: object
               properties:
                 conditions:
@@ -15898,6 +15928,8 @@ spec:
                   description: Connects to a source outside Kubernetes without TLS, and so without verifying it.
                   type: boolean
             status:
+              default:
+                observedGeneration: -1
               type: object
               properties:
                 conditions:
@@ -16675,6 +16707,8 @@ spec:
               required:
                 - cluster
             status:
+              default:
+                observedGeneration: -1
               type: object
               properties:
                 conditions:
@@ -16937,6 +16971,8 @@ spec:
                 - of
                 - mask
             status:
+              default:
+                observedGeneration: -1
               type: object
               properties:
                 conditions:
@@ -17320,6 +17356,8 @@ spec:
                 - kind
                 - to
             status:
+              default:
+                observedGeneration: -1
               type: object
               properties:
                 conditions:
@@ -18746,6 +18784,8 @@ spec:
                   description: Connects to a source outside Kubernetes without TLS, and so without verifying it.
                   type: boolean
             status:
+              default:
+                observedGeneration: -1
               type: object
               properties:
                 conditions:

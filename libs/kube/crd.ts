@@ -52,7 +52,8 @@ function rootSchemaOf(definition: ResourceDefinition): object {
       kind: { type: 'string', description: 'The kind of this object.' },
       metadata: { type: 'object' },
       spec: maxSpecBytes === undefined ? specSchema : withSizeBounds(specSchema, maxSpecBytes),
-      status: structuralSchemaOf(status),
+      // kstatus, with which Flux and `helm --wait` wait, takes a resource without a status for ready.
+      status: { default: { observedGeneration: -1 }, ...structuralSchemaOf(status) },
     },
   };
 }

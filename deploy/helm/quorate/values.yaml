@@ -318,9 +318,6 @@ serverLogins: generated
 crds:
   # Installs the CRDs with this release. Uninstalling keeps them and all clusters.
   install: true
-  # Gives new resources `status.observedGeneration: -1`, so that Flux and `helm --wait` wait for them
-  # (docs/operations/gitops.md).
-  initialStatus: false
 
 # ClusterRoles that add Quorate's kinds to `view`, `edit` and `admin` (docs/operations/tenants.md).
 userRoles:

@@ -2,7 +2,6 @@ import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, type TestContext, test } from 'node:test';
-import { parse } from 'yaml';
 import { entriesOf } from '../../../libs/members/objects/secret.ts';
 import { freshFolder } from '../../support/command.ts';
 import { until } from '../../support/wait.ts';
@@ -131,23 +130,6 @@ describe('platform', { concurrency: 3 }, () => {
   test('kstatus waits for the members, and does not take a blocked cluster for done', async (t) => {
     const helm = helmOf(stage.bench);
     if (!(await helm('version', '--short')).startsWith('v4')) return t.skip('it needs Helm 4');
-    const flags = [
-      '--set',
-      'crds.initialStatus=true',
-      '--show-only',
-      'templates/crds/redises.quorate.io.yaml',
-    ];
-    const crd = 'crd/redises.quorate.io';
-    const patch = (change: object) =>
-      stage.kubectl('patch', crd, '--type=merge', '-p', JSON.stringify(change));
-    const before = JSON.parse(await stage.kubectl('get', crd, '-o', 'json', '--show-managed-fields'));
-    const { versions } = parse(await helm('template', 'quorate', 'deploy/helm/quorate', ...flags)).spec;
-    await patch({ spec: { versions } });
-    t.after(async () => {
-      await patch({ spec: { versions: before.spec.versions } });
-      // Otherwise the next helm upgrade conflicts with these patches.
-      await patch({ metadata: { managedFields: before.metadata.managedFields } });
-    });
     const chart = freshFolder(t);
     mkdirSync(join(chart, 'templates'));
     writeFileSync(join(chart, 'Chart.yaml'), '{apiVersion: v2, name: judged, version: 1.0.0}');

@@ -966,9 +966,8 @@ spec:
                   description: "Backups go to the bucket without backup.encryption: whoever reads the bucket reads the data."
                   type: boolean
             status:
-{{- if .Values.crds.initialStatus }}
-              default: { observedGeneration: -1 }
-{{- end }}
+              default:
+                observedGeneration: -1
               type: object
               properties:
                 conditions:

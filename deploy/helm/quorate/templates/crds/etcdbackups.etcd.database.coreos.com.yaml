@@ -153,9 +153,8 @@ spec:
                 - etcdEndpoints
                 - storageType
             status:
-{{- if .Values.crds.initialStatus }}
-              default: { observedGeneration: -1 }
-{{- end }}
+              default:
+                observedGeneration: -1
               type: object
               properties:
                 conditions:

@@ -879,9 +879,8 @@ spec:
               required:
                 - size
             status:
-{{- if .Values.crds.initialStatus }}
-              default: { observedGeneration: -1 }
-{{- end }}
+              default:
+                observedGeneration: -1
               type: object
               properties:
                 conditions:

@@ -131,9 +131,8 @@ spec:
                 - etcdCluster
                 - backupStorageType
             status:
-{{- if .Values.crds.initialStatus }}
-              default: { observedGeneration: -1 }
-{{- end }}
+              default:
+                observedGeneration: -1
               type: object
               properties:
                 conditions:

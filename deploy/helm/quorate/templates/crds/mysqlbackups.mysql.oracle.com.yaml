@@ -120,9 +120,8 @@ spec:
                 - executor
                 - storageProvider
             status:
-{{- if .Values.crds.initialStatus }}
-              default: { observedGeneration: -1 }
-{{- end }}
+              default:
+                observedGeneration: -1
               type: object
               properties:
                 conditions:

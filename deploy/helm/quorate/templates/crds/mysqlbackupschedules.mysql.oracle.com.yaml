@@ -130,9 +130,8 @@ spec:
                 - schedule
                 - backupTemplate
             status:
-{{- if .Values.crds.initialStatus }}
-              default: { observedGeneration: -1 }
-{{- end }}
+              default:
+                observedGeneration: -1
               type: object
               properties:
                 conditions:

@@ -1431,9 +1431,8 @@ spec:
                   type: boolean
               x-kubernetes-preserve-unknown-fields: true
             status:
-{{- if .Values.crds.initialStatus }}
-              default: { observedGeneration: -1 }
-{{- end }}
+              default:
+                observedGeneration: -1
               type: object
               properties:
                 conditions:

@@ -824,9 +824,8 @@ spec:
                   description: Connects to a source outside Kubernetes without TLS, and so without verifying it.
                   type: boolean
             status:
-{{- if .Values.crds.initialStatus }}
-              default: { observedGeneration: -1 }
-{{- end }}
+              default:
+                observedGeneration: -1
               type: object
               properties:
                 conditions:

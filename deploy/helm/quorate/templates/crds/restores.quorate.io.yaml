@@ -317,9 +317,8 @@ spec:
               required:
                 - cluster
             status:
-{{- if .Values.crds.initialStatus }}
-              default: { observedGeneration: -1 }
-{{- end }}
+              default:
+                observedGeneration: -1
               type: object
               properties:
                 conditions:

@@ -84,9 +84,8 @@ spec:
                 - kind
                 - to
             status:
-{{- if .Values.crds.initialStatus }}
-              default: { observedGeneration: -1 }
-{{- end }}
+              default:
+                observedGeneration: -1
               type: object
               properties:
                 conditions:
