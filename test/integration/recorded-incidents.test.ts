@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
+import { basename } from 'node:path';
 import { after, test } from 'node:test';
 import { promisify } from 'node:util';
 import { connectBus } from '../../libs/bus/bus.ts';
@@ -25,10 +26,26 @@ const resource = carts
 const planted = 'the others keep quorum';
 const secret = { apiVersion: 'v1', kind: 'Secret', metadata: { name: 'carts' }, data: dataOf({ planted }) };
 
+const row = 'FATAL: cannot apply canary@example.org';
+const terminated = { exitCode: 1, message: `starting\n${row}\n` };
+const crashing = {
+  ...{ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'carts-1', uid: 'crashing' } },
+  status: { containerStatuses: [{ name: 'etcd', lastState: { terminated } }] },
+};
+const warning = {
+  ...{ apiVersion: 'v1', kind: 'Event', metadata: { name: 'warning' }, involvedObject: { uid: 'crashing' } },
+  message: `carts-1 is failing: CrashLoopBackOff (exit code 1: ${row})`,
+};
+
 const api = await startScriptedApi(({ url }, response) => {
   const { pathname, searchParams } = new URL(url, 'https://api');
   if (pathname.endsWith('/etcdclusters/carts')) return reply(response, 200, resource);
-  const items = pathname.endsWith('/secrets') && searchParams.has('labelSelector') ? [secret] : [];
+  const lists: Record<string, object[]> = {
+    pods: [crashing],
+    events: [warning],
+    secrets: searchParams.has('labelSelector') ? [secret] : [],
+  };
+  const items = lists[basename(pathname)] ?? [];
   reply(response, 200, { metadata: { resourceVersion: '1' }, items });
 });
 const nats = await startNats();
@@ -52,7 +69,7 @@ async function quorate<Printed>(...args: string[]): Promise<Printed> {
 test('a bug report has the incidents, also those before its records, without secrets', async () => {
   const since = new Date().toISOString();
   const report = await quorate<{ incidents: ClusterIncidents; records: unknown[] }>(
-    ...['report', 'etcd/shop/carts', '--file', '-', '--no-logs', '--since', since],
+    ...['report', 'etcd/shop/carts', '--file', '-', '--since', since],
   );
   assert.deepEqual(report.records, []);
   assert.partialDeepStrictEqual(report.incidents.incidents, [
@@ -60,6 +77,17 @@ test('a bug report has the incidents, also those before its records, without sec
   ]);
   assert.match(JSON.stringify(report.incidents), /\(secret\) without it/);
   assert.ok(!JSON.stringify(report).includes(planted));
+});
+
+test('a bug report has nothing of the logs, unless they are asked for', async () => {
+  const reportWith = (...flags: string[]) =>
+    quorate<{ logs: object; missing: string[] }>('report', 'etcd/shop/carts', '--file', '-', ...flags);
+  const plain = await reportWith();
+  // Neither read nor tried.
+  assert.deepEqual([plain.logs, plain.missing.filter((part) => part.startsWith('log of'))], [{}, []]);
+  assert.doesNotMatch(JSON.stringify(plain), /canary/);
+  assert.match(JSON.stringify(plain), /carts-1 is failing: CrashLoopBackOff \(exit code 1: /);
+  assert.equal(JSON.stringify(await reportWith('--logs')).match(/canary/g)?.length, 2);
 });
 
 test('usage has the availability of each cluster and namespace, and none without records', async () => {

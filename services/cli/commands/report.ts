@@ -9,14 +9,15 @@ import { printable } from '../show/screen.ts';
 interface ReportOptions extends ClusterOptions {
   file?: string;
   since?: Date;
-  logs: boolean;
+  logs?: true;
 }
 
 const help = `
 Writes one JSON file with the cluster's resource, pods, PVCs, Services, Backups, Restores, Events,
-logs, Quorate's records since --since, and all retained incidents.
+Quorate's records since --since, and all retained incidents.
 Secrets are left out, and their values are removed from every text.
-A log can still quote your data, e.g. a failed statement. Read the file before you share it.
+Logs can quote your data, e.g. a failed statement. So they, and the lines that statuses and records
+quote of them, are included only with --logs. Read the file before you share it.
 
 Example:
   quorate report ${exampleCluster.name} --since 3h`;
@@ -28,7 +29,7 @@ export function addReport(program: Command): void {
     .option('--since <time>', 'start time or age of the records (default: 1h)', (text) =>
       parseSince(text, Date.now()),
     )
-    .option('--no-logs', "leave out the pods' logs")
+    .option('--logs', "include the pods' logs, which can quote your data")
     .addHelpText('after', help)
     .action(report);
 }
@@ -39,7 +40,7 @@ const report = (text: string, options: ReportOptions): Promise<void> =>
     const {
       file = `${cluster.key.name}-report.json`,
       since = parseSince('1h', Date.now()),
-      logs,
+      logs = false,
       dir,
     } = options;
     const whole = await collectReport(cluster, { since, logs, dir });

@@ -12,6 +12,7 @@ import { withBus } from '../records/connection.ts';
 import type { NamedCluster } from '../remote/cluster.ts';
 import { runKubectl } from '../remote/kubectl.ts';
 import { redactReport, secretNamesIn } from './redact.ts';
+import { withoutUserData } from './user-data.ts';
 
 /** Gathers a bug report. A part that cannot be read is named in `missing`, and the rest is still gathered. */
 
@@ -102,7 +103,8 @@ export async function collectReport(cluster: NamedCluster, { since, logs, dir }:
     incidents: recorded?.incidents ?? null,
     records: inOrder(recorded?.records ?? []).slice(-mostRecords),
   };
-  return redactReport(report, resource, secrets ?? []);
+  const redacted = redactReport(report, resource, secrets ?? []);
+  return logs ? redacted : withoutUserData(redacted);
 }
 
 /** Read only to find their values in the other parts. */

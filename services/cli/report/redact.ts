@@ -27,7 +27,7 @@ const patterns = [
   /((?:passw(?:or)?d|pass|token|secret[-_.]?key|jaas\.config) )[^→]{0,100}(?= → )/gi,
 ];
 
-const mapTexts = (
+export const mapTexts = (
   json: unknown,
   map: (text: string, path: string[]) => string,
   path: string[] = [],

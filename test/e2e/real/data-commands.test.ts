@@ -116,7 +116,7 @@ describe('commands', { concurrency: 3 }, () => {
           labels: labelsOf({ engine: given.engine, namespace: '', name }),
         };
         await stage.apply({ apiVersion: 'v1', kind: 'Secret', metadata, data: dataOf({ line }) });
-        const text = await quorate(['report', name, '--file', '-']);
+        const text = await quorate(['report', name, '--file', '-', '--logs']);
         const report = JSON.parse(text) as {
           missing: string[];
           records: unknown[];
