@@ -284,6 +284,12 @@ export const values = z.strictObject({
       .boolean()
       .default(false)
       .describe("Opens port 15008 between Quorate's pods, for a namespace in Istio's ambient mode."),
+    scrapers: z
+      .array(z.record(z.string(), z.unknown()))
+      .default([])
+      .describe(
+        "Who may read Quorate's own metrics on port 8080, as in the `from` of a NetworkPolicy. `serviceMonitor.enabled` needs at least one.",
+      ),
     apiServerPorts: z
       .array(z.int().min(1).max(65_535))
       .default([443, 6443])

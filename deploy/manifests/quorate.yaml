@@ -45,8 +45,14 @@ spec:
       app.kubernetes.io/part-of: quorate-services
   policyTypes: [Ingress, Egress]
   ingress:
-    # Metrics, and kubelet probes if the network plugin filters them.
-    - ports:
+    # The metrics name every cluster, so only the named scrapers get them. A node always reaches its own pods, for the probes.
+    - from:
+        - podSelector:
+            matchLabels:
+              app.kubernetes.io/instance: quorate
+              app.kubernetes.io/name: quorate
+              app.kubernetes.io/part-of: quorate-services
+      ports:
         - port: 8080
   egress:
     # DNS, whose pods listen on 5353 on OpenShift.

@@ -1,7 +1,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { KubeObject } from '../../libs/kube/object.ts';
-import { existingServers, render, replicated, withoutLogins, workloadsOf } from '../support/chart.ts';
+import {
+  existingServers,
+  render,
+  replicated,
+  scraped,
+  withoutLogins,
+  workloadsOf,
+} from '../support/chart.ts';
 
 /** A pseudo port: any port, but only of database members. */
 const anyOfMembers = 0;
@@ -54,6 +61,25 @@ test('without logins, the policies follow NATS to its port', async () => {
   );
 });
 
+test("only Quorate's own pods and the named scrapers reach its metrics", async () => {
+  const peersOf = async (values: object): Promise<unknown[]> =>
+    (await render(values))
+      .flatMap(({ kind, spec }) => (kind === 'NetworkPolicy' ? ((spec as PolicySpec).ingress ?? []) : []))
+      .filter((rule) => portsOf(rule).includes(8080))
+      .flatMap(({ from }) => from ?? 'anyone');
+  const matchLabels = {
+    'app.kubernetes.io/name': 'quorate',
+    'app.kubernetes.io/instance': 'quorate',
+    'app.kubernetes.io/part-of': 'quorate-services',
+  };
+  const own = { podSelector: { matchLabels } };
+  for (const size of [{}, replicated]) {
+    assert.deepEqual(await peersOf(size), [own]);
+    assert.deepEqual(await peersOf({ ...size, ...scraped }), [own, ...scraped.networkPolicies.scrapers]);
+  }
+  await assert.rejects(render({ serviceMonitor: { enabled: true } }), /Name it in networkPolicies.scrapers/);
+});
+
 type Ports = Record<string, { in: number[]; out: number[] }>;
 
 /** The ports that policies open for each workload. Without a deny-all policy none is listed, since all are open. */
@@ -92,6 +118,7 @@ const sorted = (ports: Ports): Ports =>
 
 interface Rule {
   ports?: { port: number }[];
+  from?: unknown[];
   to?: object[];
 }
 

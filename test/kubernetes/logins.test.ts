@@ -244,6 +244,16 @@ describe('an installation of 0.4.0', { concurrency: 1 }, () => {
 
   phase('the spare moves its history to a NATS with a login, behind NetworkPolicies', async () => {
     await set('size=small,networkPolicies.enabled=true');
+    const podIP = await kubectl.run(
+      'get',
+      'pod',
+      'quorate-operator-0',
+      ...here,
+      '-o',
+      'jsonpath={.status.podIP}',
+    );
+    const metrics = `nc -z -w 3 ${podIP} 8080 && echo open || echo closed`;
+    assert.equal(await kubectl.run('exec', 'stranger', '--', 'sh', '-c', metrics), 'closed\n');
     await assertUndisturbed();
     await kubectl.run('scale', 'statefulset/quorate-operator', ...here, '--replicas=0');
     await until('the spare leads', async () => (await leaseHolder()).startsWith('quorate-standby'), waitMs);

@@ -62,6 +62,9 @@ export const existingServers = {
 /** Pods of their own for each service and server. */
 export const replicated = { size: 'replicated' };
 export const withoutLogins = { serverLogins: 'none' };
+export const scraped = {
+  networkPolicies: { scrapers: [{ namespaceSelector: { matchLabels: { team: 'monitoring' } } }] },
+};
 export const autoscaled = { ...replicated, worker: { autoscaling: { enabled: true } } };
 /** What a Kubernetes with KEDA serves besides its own. */
 export const keda = ['keda.sh/v1alpha1'];

@@ -356,6 +356,9 @@ networkPolicies:
   enabled: true
   # Opens port 15008 between Quorate's pods, for a namespace in Istio's ambient mode.
   istioAmbient: false
+  # Who may read Quorate's own metrics on port 8080, as in the `from` of a NetworkPolicy.
+  # `serviceMonitor.enabled` needs at least one.
+  scrapers: []
   # Ports of the Kubernetes API server: its Service port and its target port. A cluster-wide `helm
   # install` adds those of the Service `kubernetes`.
   apiServerPorts:

@@ -7,7 +7,7 @@ import { stringify } from 'yaml';
 import type { Downloads } from '../../../libs/reconciler/local-programs.ts';
 import { freePort } from '../../../services/cli/processes/servers.ts';
 import { download, folderOf } from '../../../services/cli/toolchain/downloads.ts';
-import { render } from '../../support/chart.ts';
+import { render, scraped } from '../../support/chart.ts';
 import { until } from '../../support/wait.ts';
 import { realBenchOf } from '../bench/bench.ts';
 import type { Stage } from '../stage.ts';
@@ -50,7 +50,12 @@ const keepPort = (name: string): object => ({
 
 async function configure(stage: Stage, folder: string): Promise<string> {
   const enabled = { enabled: true };
-  const objects = await render({ serviceMonitor: enabled, podMonitor: enabled, prometheusRule: enabled });
+  const objects = await render({
+    ...scraped,
+    serviceMonitor: enabled,
+    podMonitor: enabled,
+    prometheusRule: enabled,
+  });
   const specOf = <Spec>(kind: string, name: string): Spec =>
     objects.find((each) => each.kind === kind && each.metadata.name === name)?.['spec'] as Spec;
   const pods = (namespace: string, label: string[]): object[] => [

@@ -1,5 +1,8 @@
 {{- if .Values.networkPolicies.enabled }}
 {{- $policies := .Values.networkPolicies }}
+{{- if and .Values.serviceMonitor.enabled (not $policies.scrapers) }}
+{{- fail "serviceMonitor.enabled: Prometheus could not reach Quorate. Name it in networkPolicies.scrapers, e.g. [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: monitoring}}}]" }}
+{{- end }}
 {{- $release := dict "app.kubernetes.io/name" "quorate" "app.kubernetes.io/instance" .Release.Name }}
 {{- $services := include "quorate.servicesSelector" . | fromYaml }}
 {{- $worker := include "quorate.hostSelector" (list $ "worker") | fromYaml }}
@@ -27,8 +30,15 @@
 {{- include "quorate.networkPolicy" (list $ "services" $services) }}
   policyTypes: [Ingress, Egress]
   ingress:
-    # Metrics, and kubelet probes if the network plugin filters them.
-    - ports:
+    # The metrics name every cluster, so only the named scrapers get them. A node always reaches its own pods, for the probes.
+    - from:
+        - podSelector:
+            matchLabels:
+              {{- toYaml $services | nindent 14 }}
+        {{- with $policies.scrapers }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
+      ports:
         - port: 8080
   egress:
     # DNS, whose pods listen on 5353 on OpenShift.
