@@ -30,6 +30,7 @@ const row = 'FATAL: cannot apply canary@example.org';
 const terminated = { exitCode: 1, message: `starting\n${row}\n` };
 const crashing = {
   ...{ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'carts-1', uid: 'crashing' } },
+  spec: { containers: [{ name: 'etcd' }] },
   status: { containerStatuses: [{ name: 'etcd', lastState: { terminated } }] },
 };
 const warning = {

@@ -1,4 +1,5 @@
 import { CommanderError } from 'commander';
+import type { z } from 'zod';
 import { values } from '../../../deploy/chart/values.ts';
 import { engines } from '../../../libs/engines/index.ts';
 import { crdOf } from '../../../libs/kube/crd.ts';
@@ -28,14 +29,18 @@ interface Refusal {
   message: string;
 }
 
-const refusalsOf = (
-  issues: { path: PropertyKey[]; message: string }[] = [],
-  ...parent: string[]
-): Refusal[] =>
-  issues.map(({ path, message }) => ({
-    field: [...parent, ...path.filter((key) => typeof key === 'string')].join('.'),
-    message,
-  }));
+/** zod reports unknown fields at their parent. */
+const refusalsOf = (issues: z.core.$ZodIssue[] = [], ...parent: string[]): Refusal[] =>
+  issues
+    .flatMap((issue) =>
+      issue.code === 'unrecognized_keys'
+        ? issue.keys.map((key) => ({ ...issue, path: [...issue.path, key] }))
+        : issue,
+    )
+    .map(({ path, message }) => ({
+      field: [...parent, ...path.filter((key) => typeof key === 'string')].join('.'),
+      message,
+    }));
 
 /** What the API server would refuse or drop, and what Quorate would then refuse. */
 const checks = new Map(
