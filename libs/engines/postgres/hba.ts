@@ -10,7 +10,7 @@ const address = z.union([z.cidrv4(), z.cidrv6(), z.enum(['all', 'samehost', 'sam
 const fieldsOf = (rule: string): string[] => rule.trim().split(/ +/);
 
 /** Stricter than PostgreSQL, which does not start with a rule that it cannot parse. */
-function problemOf(rule: string): string | undefined {
+export function hbaProblemOf(rule: string): string | undefined {
   const fields = fieldsOf(rule);
   const [type = '', databases = '', users = '', from, method = ''] = fields;
   if (fields.length !== 5)
@@ -25,17 +25,19 @@ function problemOf(rule: string): string | undefined {
     : 'the method must be scram-sha-256, md5 or reject';
 }
 
+export const maxHbaRules = 100;
+
 export const pgHba = z
   .array(
     z
       .string()
       .max(500)
       .superRefine((rule, context) => {
-        const message = problemOf(rule);
+        const message = hbaProblemOf(rule);
         if (message) context.addIssue({ code: 'custom', message });
       }),
   )
-  .max(100)
+  .max(maxHbaRules)
   .describe(
     'pg_hba.conf rules, e.g. "host all reports all reject". They come after the rules for Quorate and replication, and ' +
       'before one that accepts any user with a password.',

@@ -30,6 +30,8 @@ export interface Input {
   version: string | undefined;
   /** Notes something that the user must do, or that is translated but differs. */
   note(text: string): void;
+  /** Ends the conversion, because any manifest would admit clients that the old cluster refused. */
+  refuse(why: string): never;
 }
 
 /** The effects that all operators share. */

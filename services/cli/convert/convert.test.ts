@@ -42,7 +42,11 @@ test('CloudNativePG, with its schedule, pooler and database', async () => {
     ...{ version: '17.12', members: 3, durability: 'strict' },
     storage: { size: '20Gi', class: 'fast', log: { size: '5Gi' } },
     config: { max_connections: '200', wal_level: 'logical', shared_preload_libraries: 'pg_stat_statements' },
-    pgHba: ['host Orders Shop_App 10.0.0.0/8 scram-sha-256', 'host all intern all reject'],
+    pgHba: [
+      'host Orders Shop_App 10.0.0.0/8 scram-sha-256',
+      'hostssl all auditor all reject',
+      'host all intern all reject',
+    ],
     pooler: {
       replicas: 3,
       mode: 'transaction',
@@ -274,4 +278,68 @@ test('a live namespace is asked for the versions that it serves, and a refusal i
     converted(input).text,
   );
   await assert.rejects(readLive(kubeFailing('KUBE_FORBIDDEN', 403), 'streams'));
+});
+
+const cloudNativePgWith = (...pg_hba: string[]): object[] => [
+  {
+    apiVersion: 'postgresql.cnpg.io/v1',
+    kind: 'Cluster',
+    metadata: { name: 'shop' },
+    spec: { postgresql: { pg_hba } },
+  },
+];
+
+test('a reject rule that Quorate cannot express ends the conversion', () => {
+  for (const rule of [
+    'host all +interns all reject',
+    'host all all 10.0.0.0 255.0.0.0 reject',
+    'host all all db.example reject',
+  ])
+    assert.throws(() => converted(cloudNativePgWith(rule)), {
+      code: 'MANIFEST_INVALID',
+      message: /its clients would get in/,
+    });
+});
+
+test('a rule against plaintext is kept', () => {
+  assert.deepEqual(converted(cloudNativePgWith()).spec.tls, { allowPlaintext: true });
+  assert.deepEqual(converted(cloudNativePgWith('hostnossl all intern all reject')).spec.tls, {});
+});
+
+test("Crunchy's authentication rules admit nobody else", async () => {
+  const [cluster = assert.fail()] = await inputOf('crunchy');
+  const rules = [
+    { hba: 'host all intern all reject' },
+    { connection: 'hostssl', method: 'password', users: ['a', 'b'] },
+  ];
+  const { spec } = converted([
+    { ...cluster, spec: { ...Object(cluster['spec']), authentication: { rules } } },
+  ]);
+  assert.deepEqual(spec.pgHba, [
+    'host all intern all reject',
+    'hostssl all a,b all md5',
+    'host all all all reject',
+  ]);
+});
+
+test("Strimzi's load balancer for some addresses does not become one for all, and its NetworkPolicy stays", () => {
+  const outside = { port: 9094, type: 'loadbalancer', tls: true, authentication: { type: 'scram-sha-512' } };
+  const listeners = [
+    { ...outside, name: 'limited', configuration: { loadBalancerSourceRanges: ['10.0.0.0/8'] } },
+    { ...outside, name: 'public', port: 9095 },
+  ];
+  const { spec, leftOut } = converted([
+    {
+      apiVersion: 'kafka.strimzi.io/v1',
+      kind: 'Kafka',
+      metadata: { name: 'events' },
+      spec: { kafka: { listeners } },
+    },
+  ]);
+  assert.deepEqual(
+    spec.listeners.map(({ name }: { name: string }) => name),
+    ['public'],
+  );
+  assert.match(leftOut['spec.kafka.listeners[0]'] ?? '', /loadBalancerSourceRanges/);
+  assert.deepEqual(spec.networkPolicy, {});
 });

@@ -55,6 +55,9 @@ function convertCluster(
     ...{ cluster, name, namespace, newName, isLive: options.isLive, version: options.version },
     partsOf: (kind) => parts.filter((part) => part.object.kind === kind).map(({ fields }) => fields),
     note: (text) => void notes.add(text),
+    refuse(why) {
+      throw new QuorateError('MANIFEST_INVALID', `${object.kind}/${name}: ${why}`);
+    },
   });
   const { resource } = engine;
   const { spec, refused } = validSpec(resource.spec, translated);

@@ -30,7 +30,7 @@ const effects: Effects = [
   [/^spec\.kafka\.(logging|(liveness|readiness)Probe|metadataVersion|brokerRackInitImage)$/, noEffect],
   [
     /\.storage\.(volumes\[\]\.)?(id|deleteClaim|kraftMetadata|selector|sizeLimit)$/,
-    `${noEffect}. PVCs are kept for a day after the cluster is deleted`,
+    `${noEffect}. spec.keepAfterDelete says how long PVCs outlive the cluster`,
   ],
   [
     /\.template\.pod\.(affinity\.pod(Anti)?Affinity|topologySpreadConstraints)$/,
@@ -39,10 +39,6 @@ const effects: Effects = [
   [
     /\.template\.\w+$/,
     `${noEffect}, unless they rely on this metadata or these variables. See spec.pod and spec.inheritedMetadata`,
-  ],
-  [
-    /\.listeners\[\]\.configuration\.loadBalancerSourceRanges$/,
-    "Anybody can reach the load balancer. Limit that with the listener's clients or annotations",
   ],
   [/\.listeners\[\]\.configuration\./, "The listener's Services have Kubernetes' default for this"],
 ];
@@ -96,6 +92,12 @@ function listenerOf(input: Input, listener: Fields): Json[] {
     return (
       listener.leaveOut(
         `Its clients cannot connect: there is no login by ${authentication}. Use scram-sha-512 or tls`,
+      ) ?? []
+    );
+  if (type === 'LoadBalancer' && listener.items('configuration.loadBalancerSourceRanges').length > 0)
+    return (
+      listener.leaveOut(
+        "Its clients cannot connect: without loadBalancerSourceRanges, anybody could. Add a listener whose annotations limit your provider's load balancer",
       ) ?? []
     );
   const name = listener.text('name') ?? '';
@@ -245,7 +247,8 @@ function translate(input: Input): Json {
     config: Object.fromEntries(config),
     listeners,
     ...access,
-    networkPolicy: listeners.some(({ clients }) => clients) ? {} : undefined,
+    // Strimzi always makes one.
+    networkPolicy: {},
     topics: input.partsOf('KafkaTopic').map(topicOf),
     monitoring: hasMetrics ? {} : undefined,
   };

@@ -2,7 +2,8 @@ import type { Effects, Fields, Json } from '../../../sdk/internal/plan.ts';
 import { type Input, noEffect, type Operator } from '../../../sdk/internal/plan.ts';
 import { accessOf, type Database, generatedSecret, type Role } from './access.ts';
 import { claimOf, noteMove, poolerOf, schedulesOf, sourceOf, versionFor } from './cluster.ts';
-import { hbaOf, librariesOf, settingsOf } from './settings.ts';
+import { hbaFieldsOf, hbaOf, rejectsPlaintext } from './hba.ts';
+import { librariesOf, settingsOf } from './settings.ts';
 
 /** Translates CloudNativePG's Cluster, with its ScheduledBackups, Poolers, Databases and the ObjectStore of its Barman plugin. Pure. */
 
@@ -409,6 +410,7 @@ function translate(input: Input): Json {
   const isStrict =
     spec.at('postgresql.synchronous').isSet &&
     spec.text('postgresql.synchronous.dataDurability') !== 'preferred';
+  const hba = hbaFieldsOf(spec.at('postgresql.pg_hba'));
   return {
     version: versionFor(input, running?.toString()),
     members: spec.number('instances') ?? 1,
@@ -416,8 +418,11 @@ function translate(input: Input): Json {
     durability: isStrict ? 'strict' : undefined,
     config: { ...config, wal_level: walLevel, shared_preload_libraries: libraries },
     ...usersAndDatabases(input, spec),
-    pgHba: hbaOf(input, spec.at('postgresql.pg_hba'), false),
-    tls: { allowPlaintext: true, names: spec.texts('certificates.serverAltDNSNames') },
+    pgHba: hbaOf(input, hba, false),
+    tls: {
+      allowPlaintext: !rejectsPlaintext(hba) || undefined,
+      names: spec.texts('certificates.serverAltDNSNames'),
+    },
     pooler: pooler?.spec,
     backup: backupOf(input, spec),
     monitoring: spec.flag('monitoring.enablePodMonitor') ? {} : undefined,

@@ -2,7 +2,8 @@ import type { Effects, Fields, Json } from '../../../sdk/internal/plan.ts';
 import { type Input, noEffect, type Operator } from '../../../sdk/internal/plan.ts';
 import { accessOf, attributeOf, type Database, generatedSecret, type Role } from './access.ts';
 import { claimOf, noteMove, poolerOf, schedulesOf, sourceOf, versionFor } from './cluster.ts';
-import { hbaOf, settingsOf } from './settings.ts';
+import { type HbaField, hbaFieldsOf, hbaOf, rejectsPlaintext } from './hba.ts';
+import { settingsOf } from './settings.ts';
 
 /** Translates the PostgresCluster of Crunchy's operator. Pure. */
 
@@ -29,7 +30,6 @@ const effects: Effects = [
     /^spec\.(service|replicaService|proxy\.pgBouncer\.service)$/,
     'The Services are inside Kubernetes only. For other clients, set spec.externalAccess',
   ],
-  [/^spec\.authentication$/, 'Every user can log in with its password, from anywhere. See spec.pgHba'],
   [/^spec\.userInterface$/, 'There is no pgAdmin'],
   [/^spec\.monitoring\./, `${noEffect}. The metrics have other names`],
   [
@@ -173,6 +173,22 @@ function poolerFor(bouncer: Fields): Json | undefined {
   };
 }
 
+/** The rules of `spec.authentication` come before Patroni's. One is either a line, or its parts. */
+function hbaAndTlsOf(input: Input, spec: Fields, patroni: Fields): Json {
+  const own = spec.items('authentication.rules').map((rule): HbaField => {
+    const names = (field: string): string => rule.texts(field).join(',') || 'all';
+    const options = Object.keys(rule.object('options') ?? {});
+    const parts = [rule.text('connection'), names('databases'), names('users'), 'all', rule.text('method')];
+    return [rule, rule.text('hba') ?? [...parts, ...options].join(' ')];
+  });
+  const fields = [...own, ...hbaFieldsOf(patroni.at('postgresql.pg_hba'))];
+  const admitsPlaintext = fields.some(([, rule]) => /^\s*host(nossl)?\s(?!.*reject)/.test(rule));
+  return {
+    pgHba: hbaOf(input, fields, true),
+    tls: { allowPlaintext: (admitsPlaintext && !rejectsPlaintext(fields)) || undefined },
+  };
+}
+
 function translate(input: Input): Json {
   const { cluster, name } = input;
   const spec = cluster.at('spec');
@@ -212,13 +228,7 @@ function translate(input: Input): Json {
     config: { ...config, wal_level: walLevel },
     ...usersAndDatabases(input, spec),
     locale: { name: 'en_US.UTF-8' },
-    pgHba: hbaOf(input, patroni.at('postgresql.pg_hba'), true),
-    tls: {
-      allowPlaintext:
-        patroni
-          .items('postgresql.pg_hba')
-          .some(({ value }) => /^\s*host(nossl)?\s(?!.*reject)/.test(`${value}`)) || undefined,
-    },
+    ...hbaAndTlsOf(input, spec, patroni),
     pooler,
     backup: backupOf(input, spec.at('backups.pgbackrest')),
     monitoring: exporter.isSet ? {} : undefined,

@@ -1,6 +1,6 @@
 import { type Fields, type Input, type Json, noEffect } from '../../../sdk/internal/plan.ts';
 
-/** Translates another operator's postgresql.conf settings and pg_hba rules. Pure. */
+/** Translates another operator's postgresql.conf settings. Pure. */
 
 /** The operators set these for their own log collector and their own memory layout. */
 const ofOperator =
@@ -30,34 +30,4 @@ export function settingsOf(input: Input, ...parameters: Fields[]): Json {
       return [name, libraries ? librariesOf(input, libraries) : value];
     });
   return Object.fromEntries(settings);
-}
-
-function hbaRuleOf(field: Fields, note: Input['note']): string | undefined {
-  const rule = field.text();
-  if (rule === undefined) return undefined;
-  const [type = '', databases, users, address, method = '', ...options] = rule
-    .replace(/#.*/, '')
-    .trim()
-    .split(/\s+/);
-  if (type === '') return undefined;
-  if (type === 'local') return field.leaveOut(`${noEffect}. In a member's pod, "quorate shell" logs in`);
-  if (databases === 'replication')
-    return field.leaveOut('Only members can make physical replication connections');
-  if (type === 'hostnossl')
-    return field.leaveOut(
-      'spec.tls.allowPlaintext decides for all clients whether they may connect without TLS',
-    );
-  if (method === 'trust') {
-    note(`The clients of the pg_hba rule "${rule}" now need a password.`);
-    return [type, databases, users, address, 'scram-sha-256'].join(' ');
-  }
-  if (options.length > 0 || !['scram-sha-256', 'md5', 'password', 'reject'].includes(method))
-    return field.leaveOut('Its clients must log in with a password of the database');
-  return [type, databases, users, address, method === 'password' ? 'md5' : method].join(' ');
-}
-
-/** `isWhole`: the operator adds no rule after these, so they refuse everybody else. Quorate's last rule would admit those. */
-export function hbaOf({ note }: Input, list: Fields, isWhole: boolean): string[] {
-  const rules = list.items().flatMap((field) => hbaRuleOf(field, note) ?? []);
-  return isWhole && list.items().length > 0 ? [...rules, 'host all all all reject'] : rules;
 }

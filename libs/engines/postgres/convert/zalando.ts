@@ -2,7 +2,8 @@ import type { Effects, Fields, Json } from '../../../sdk/internal/plan.ts';
 import { type Input, noEffect, type Operator } from '../../../sdk/internal/plan.ts';
 import { accessOf, attributeOf, type Database, generatedSecret, type Role } from './access.ts';
 import { noteMove, sourceOf, versionFor } from './cluster.ts';
-import { hbaOf, settingsOf } from './settings.ts';
+import { hbaFieldsOf, hbaOf, rejectsPlaintext } from './hba.ts';
+import { settingsOf } from './settings.ts';
 
 /** Translates the `postgresql` resource of Zalando's operator. Pure. */
 
@@ -124,6 +125,7 @@ function translate(input: Input): Json {
     );
   const windows = spec.items('maintenanceWindows').flatMap(windowOf);
   const nodeAffinity = spec.object('nodeAffinity');
+  const hba = hbaFieldsOf(spec.at('patroni.pg_hba'));
   return {
     version: versionFor(input, spec.text('postgresql.version')),
     members: members || undefined,
@@ -133,15 +135,13 @@ function translate(input: Input): Json {
     config,
     ...usersAndDatabases(input, spec),
     locale: { name: spec.text('patroni.initdb.locale') ?? 'en_US.UTF-8' },
-    pgHba: hbaOf(input, spec.at('patroni.pg_hba'), true),
+    pgHba: hbaOf(input, hba, true),
     // Spilo's own rules refuse clients without TLS.
     tls: {
       allowPlaintext:
-        spec
-          .items('patroni.pg_hba')
-          .some(({ value }) =>
-            /^\s*host\s+all\s+all\s+(0\.0\.0\.0\/0|all)\s+(?!reject)\w/.test(`${value}`),
-          ) || undefined,
+        (hba.some(([, rule]) => /^\s*host\s+all\s+all\s+(0\.0\.0\.0\/0|all)\s+(?!reject)\w/.test(rule)) &&
+          !rejectsPlaintext(hba)) ||
+        undefined,
     },
     pooler,
     maintenance: { windows },
