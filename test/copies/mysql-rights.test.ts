@@ -82,8 +82,11 @@ test('MySQL', async (t) => {
     const masked = (text: string) =>
       shell(`DB_HOST=${host} DB_PORT=3306 DB_PASSWORD=${password} MASK=${btoa(text)}
         ${backupDriver.maskScript?.replaceAll('/dev/termination-log', '/dev/null')}`);
+    const hash = await sql(`SELECT HEX(authentication_string) FROM mysql.user WHERE user = 'keeper'`);
     await assert.rejects(masked('SELECT missing'), /1054/);
-    await masked(mask);
+    await assert.rejects(logIn('keeper'), /Access denied/, "production's password is gone");
+    await masked(`ALTER USER keeper IDENTIFIED WITH caching_sha2_password AS 0x${hash}; ${mask}`);
+    await logIn('keeper');
     assert.equal(await sql('SELECT SUM(seen) FROM aviary.canaries'), '2');
     assert.deepEqual(await contents.inventory(), before);
   });

@@ -19,6 +19,9 @@ quietly client --execute="CREATE DATABASE IF NOT EXISTS quorate_mask;
   CREATE TABLE IF NOT EXISTS $routines (statement VARCHAR(400) CHARACTER SET utf8mb4 COLLATE utf8mb4_bin PRIMARY KEY);
   INSERT IGNORE INTO $routines $INVOKER_ROUTINES"
 set_security DEFINER
+# Before the mask, which may set passwords for staging. QUOTE() escapes with backslashes.
+changes=$(client --batch --raw --skip-column-names --execute="$PASSWORD_CHANGES") || exit 1
+printf '%s\n' "SET sql_mode = '';" "$changes" | quietly client --binary-mode || exit 1
 mask_script | quietly client || exit 1
 # The mask may have dropped some.
 quietly client --execute="DELETE FROM $routines WHERE statement NOT IN ($ALL_ROUTINES)"

@@ -1,6 +1,6 @@
 #!/bin/sh
 # Masks the scratch cluster of a StagingCopy. $GUARD and $UNGUARD are the SQL of user-code/guard.ts, and $OWN_OPTIONS override the
-# settings that a database's owner has made.
+# settings that a database's owner has made. $CLEAR_PASSWORDS and $REFRESH_VIEWS are the SQL of mask-sql.ts.
 
 . libs/members/scripts/mask.sh
 PATH="$(printf %s: /usr/lib/postgresql/*/bin)$PATH"
@@ -23,6 +23,8 @@ in_each_database() {
 }
 
 in_each_database "SET quorate.mask = '$MASK'; $GUARD"
+# Before the mask, which may set passwords for staging.
+in_each_database "$CLEAR_PASSWORDS"
 
 if ! error=$(mask_script | run --file=-); then
   # The server does not name the foreign table, which may be a partition.
@@ -35,6 +37,7 @@ if ! error=$(mask_script | run --file=-); then
   exit 1
 fi
 
+in_each_database "$REFRESH_VIEWS"
 in_each_database "$UNGUARD"
 
 # The backup is physical. Dead rows and the planner's statistics still have the old values.

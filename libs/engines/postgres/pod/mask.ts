@@ -1,10 +1,13 @@
 import { script, withVariables } from '../../../sdk/internal/plan.ts';
 import { loginOptions, loginSettings, parserSettings } from '../session-settings.ts';
 import { guardMask, unguard } from '../user-code/guard.ts';
+import { clearPasswords, refreshViews } from './mask-sql.ts';
 
 const variables = {
   GUARD: guardMask,
   UNGUARD: unguard,
+  CLEAR_PASSWORDS: clearPasswords,
+  REFRESH_VIEWS: refreshViews,
   OWN_OPTIONS: loginOptions({
     ...loginSettings,
     ...parserSettings,
