@@ -21,6 +21,7 @@ export async function adoptionProblems(link: SourceLink, source: Database): Prom
         FROM pg_authid WHERE rolname = 'app' AND rolcanlogin AND NOT $1
       UNION ALL SELECT format('the role %I has an MD5 hash: add "host all all all md5" to spec.pgHba', rolname)
         FROM pg_authid WHERE rolcanlogin AND rolpassword LIKE 'md5%' AND NOT $2
+          AND EXISTS (SELECT FROM pg_hba_file_rules WHERE type <> 'local' AND database <> '{replication}' AND auth_method IN ('md5', 'password'))
       UNION ALL SELECT DISTINCT format('pg_hba.conf admits clients by the method %s, and the members ask for a password: give the clients one, and remove that rule', auth_method)
         FROM pg_hba_file_rules WHERE type <> 'local' AND auth_method NOT IN ('md5', 'scram-sha-256', 'password', 'reject')
           AND address NOT IN ('127.0.0.1', '::1', 'localhost', 'samehost') AND database <> '{replication}'

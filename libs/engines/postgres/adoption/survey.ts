@@ -9,11 +9,12 @@ import {
 } from '../../../sdk/internal/plan.ts';
 import { versions } from '../../versions.ts';
 import { sourceLimits } from '../config.ts';
-import { byKind, databasesOf, hasTables, unloggedRows, unreplicatedIn } from '../source/catalog.ts';
+import { byKind, databasesOf, hasTables, unreplicatedIn } from '../source/catalog.ts';
 import { codeOf, type Database, rowOf, type Server, sourceAt } from '../source/connections.ts';
 import { replicationObstacles } from '../source/migration-check.ts';
 import { reservedWorkers, resultSettings, workerLimits } from '../source/settings.ts';
 import { hasPassword } from './check.ts';
+import { carriedHba, hbaQuery, type SourceRule } from './hba.ts';
 import { extensionsOf } from './image.ts';
 
 /** What `quorate adopt` reads of a server. */
@@ -80,20 +81,25 @@ export async function survey(asked: Surveying): Promise<Survey | undefined> {
   const { collate = '' } = databases.find(({ name }) => name === 'postgres') ?? {};
   const needsLocale = !/^C(\.|$)|^POSIX$/.test(collate) && (await hasTables(source()));
   const hasMd5 = (await source().ask(`SELECT FROM pg_authid WHERE rolpassword LIKE 'md5%'`)).length > 0;
+  const { pgHba, allowsPlaintext, problems } = carriedHba(await source().ask<SourceRule>(hbaQuery), {
+    hasTls,
+    hasMd5,
+  });
   const { config, others } = await settingsOf(source(), whyDump ? 0 : databases.length);
   const extensions = await extensionsOf(source);
   const restarts = !whyDump && walLevel !== 'logical';
   return {
     ...{ server, dataBytes: bytes, whyDump },
     ...(restarts && { restarts }),
+    ...(problems.length > 0 && { problems }),
     spec: (size) => ({
       version: versionFor(running),
       storage: { size },
       ...(app && { password: { secret: app.name, secretKey: app.key } }),
       ...(needsLocale && { locale: { name: collate } }),
       ...(Object.keys(config).length > 0 && { config }),
-      ...(hasMd5 && { pgHba: ['host all all all md5'] }),
-      ...(hasTls && { tls: { allowPlaintext: true } }),
+      ...(pgHba.length > 0 && { pgHba }),
+      ...(hasTls && { tls: allowsPlaintext ? { allowPlaintext: true } : {} }),
     }),
     changes: whyDump
       ? []
@@ -107,13 +113,13 @@ export async function survey(asked: Surveying): Promise<Survey | undefined> {
         400,
       )}`,
       'every role, with its password and memberships',
+      'the rules of pg_hba.conf, as spec.pgHba if they refuse any client that has a password',
       ...(extensions.length > 0
         ? [`these extensions, which the image must have: ${listed(extensions, 400)}`]
         : []),
       'the settings that change results, such as TimeZone, and those in spec.config',
     ],
     lost: [
-      'the rules of pg_hba.conf: every role can log in to every database with its password',
       ...(others.length > 0
         ? [`these settings, unless you add them to spec.config: ${listed(others, 400)}`]
         : []),
@@ -130,7 +136,7 @@ async function whyNoReplication(
   const obstacles = await replicationObstacles(source);
   for (const { name, isReadable } of await databasesOf(source())) {
     const left = isReadable ? await unreplicatedIn(source(name)) : [];
-    const lost = byKind(left.filter(({ what }) => what !== unloggedRows));
+    const lost = byKind(left);
     obstacles.push(...lost.map((text) => `replication would leave out ${text}`));
   }
   if (obstacles.length > 0) return listed(obstacles, 600);
