@@ -115,6 +115,9 @@ describe('a migration', { concurrency: 1 }, () => {
   phase('roles, owners and settings are equal afterwards, and the rest is named', async () => {
     await old.sql(`DROP ROLE gone; REVOKE staff FROM keeper; GRANT staff TO batch WITH INHERIT FALSE; ALTER ROLE app BYPASSRLS;
       ALTER ROLE batch NOLOGIN; SELECT lo_create(0)`);
+    await failsWith(next.quorate('promote', '--yes'), /large objects.*spec\.source\.exclude\.largeObjects/);
+    await next.patch({ source: { exclude: { largeObjects: ['app'] } } });
+    await next.follows();
     const output = await next.quorate('promote', '--yes');
     assert.match(
       output,

@@ -129,8 +129,14 @@ async function shell(
   return stdout;
 }
 
-const mask = (server: Server, text: string): Promise<string> =>
-  shell(server, backupDriver.maskScript ?? '', { MASK: btoa(`\\connect ${database}\n${text}`) });
+/** A mask finds the passwords cleared. This one sets them again, for the later operations on the server. */
+async function mask(server: Server, text: string): Promise<string> {
+  const passwords = await server.ask<{ sql: string }>(
+    `SELECT format('ALTER ROLE %I PASSWORD %L;', rolname, rolpassword) AS sql FROM pg_authid WHERE rolpassword IS NOT NULL`,
+  );
+  const script = [...passwords.map(({ sql }) => sql), `\\connect ${database}`, text].join('\n');
+  return shell(server, backupDriver.maskScript ?? '', { MASK: btoa(script) });
+}
 
 test('the operations on a cluster', async (t) => {
   const primary = await withCanaries(t);
@@ -454,6 +460,30 @@ test('a migration, which copies as a major upgrade does', async (t) => {
     await assertSameAtRest(session, t.signal);
     assert.equal((await caughtUp(session)).position, position);
   }, ['predicate']);
+  await t.test('a planned promotion waits until source.exclude names what is not copied', async () => {
+    await source.ask(
+      `SELECT lo_create(0); CREATE UNLOGGED TABLE public.cache AS SELECT 1; CREATE EXTENSION hstore;
+        UPDATE pg_extension SET extconfig = '{}' WHERE extname = 'hstore'`,
+    );
+    const leftBehind = async (exclude: object): Promise<string[]> => {
+      const settings = { limits: {}, maxDatabases: 5, exclude };
+      const differences = await sourceDriver
+        .open(linkBetween(source, target, order, { settings }))
+        .compare(true);
+      return differences.filter((text) => text.includes('spec.source.exclude'));
+    };
+    assert.match(
+      (await leftBehind({})).join('\n'),
+      /large objects.*: postgres\. .*exclude\.largeObjects\n.*: postgres\.hstore; postgres\.public\.cache\. .*exclude\.rows/,
+    );
+    const rows = ['postgres.public.cache'];
+    assert.equal((await leftBehind({ largeObjects: ['postgres'], rows })).length, 1);
+    assert.deepEqual(
+      await leftBehind({ largeObjects: ['postgres'], rows: [...rows, 'postgres.hstore'] }),
+      [],
+    );
+    assert.deepEqual(await leftBehind({ largeObjects: ['postgres'], rows, extensions: ['hstore'] }), []);
+  });
   await step('a forced promotion', async () => {
     order.isForced = true;
     await source.asOwner(`SELECT setval('canaries_id_seq', 1)`);

@@ -28,6 +28,7 @@ const container = {
   ...{ name: 'postgres', image: `docker.io/library/postgres:${sourceVersion}`, command: ['sh', '-c', start] },
   readinessProbe: { tcpSocket: { port: 5432 }, periodSeconds: 1 },
 };
+const exclude = { largeObjects: ['app'], rows: ['app.public.cache'] };
 const legacy = [
   {
     apiVersion: 'v1',
@@ -138,6 +139,14 @@ describe('a migration from a StatefulSet', { concurrency: 1 }, () => {
     await shop.follows();
   });
 
+  phase('a promotion that would leave data behind is refused', async () => {
+    await assert.rejects(shop.quorate('promote', '--yes'), ({ stdout }: { stdout: string }) =>
+      /Promotion failed.*exclude\.largeObjects.*public\.cache/s.test(stdout),
+    );
+    await shop.patch({ source: { exclude } });
+    await shop.follows();
+  });
+
   phase('the promotion waits for the clients to stop, and loses nothing', async () => {
     const promoted = shop.quorate('promote', '--yes');
     promoted.catch(() => undefined);
@@ -182,7 +191,7 @@ describe('a migration from a StatefulSet', { concurrency: 1 }, () => {
   phase('a superuser brings the passwords along, and a difference fails the promotion', async () => {
     await stage.kubectl('delete', 'postgres', 'shop', '--wait=false');
     await stage.apply(secretOf('legacy-admin', { username: 'postgres', password: 'admin' }));
-    await trial.apply({ version, members: 1, source: { host: 'legacy', secret: 'legacy-admin' } });
+    await trial.apply({ version, members: 1, source: { host: 'legacy', secret: 'legacy-admin', exclude } });
     await trial.follows();
     const mover = { user: 'mover', password: moverPassword, database: 'app' };
     assert.equal(await sqlAt(trial.addresses().join(), mover, 'TABLE notes'), 'kept');

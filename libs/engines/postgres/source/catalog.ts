@@ -143,6 +143,8 @@ export interface Skipped {
   name: string;
 }
 
+export const largeObjects = 'the large objects of databases';
+export const extensionRows = 'the rows that extensions keep in their own tables';
 export const unloggedRows = 'the rows of unlogged tables';
 
 const relationsAs = (what: string, condition: string): string =>
@@ -152,8 +154,8 @@ const relationsAs = (what: string, condition: string): string =>
 export const unreplicatedIn = (database: Pick<Database, 'run'>): Promise<Skipped[]> =>
   database.run(
     [
-      `SELECT 'the large objects of databases' AS what, current_database()::text AS name WHERE EXISTS (SELECT FROM pg_largeobject_metadata)`,
-      `SELECT 'the rows that extensions keep in their own tables', current_database() || '.' || extname FROM pg_extension WHERE extconfig IS NOT NULL`,
+      `SELECT '${largeObjects}' AS what, current_database()::text AS name WHERE EXISTS (SELECT FROM pg_largeobject_metadata)`,
+      `SELECT '${extensionRows}', current_database() || '.' || extname FROM pg_extension WHERE extconfig IS NOT NULL`,
       relationsAs(
         unloggedRows,
         `CASE WHEN relkind = 'r' AND relpersistence = 'u' THEN pg_relation_size(pg_class.oid) > 0 END`,

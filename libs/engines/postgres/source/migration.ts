@@ -2,6 +2,7 @@ import type { SourceLink, SourceSession } from '../../../sdk/internal/plan.ts';
 import { dumpFollower } from '../adoption/dump.ts';
 import { connect } from './connections.ts';
 import { copyOf } from './copy.ts';
+import { leftBehind } from './left-behind.ts';
 import { logicalCopy } from './logical.ts';
 import { checkMigration, skippedOf } from './migration-check.ts';
 import { cleanUpSource, detachTarget } from './migration-end.ts';
@@ -25,6 +26,10 @@ export function migrationSession(link: SourceLink): SourceSession {
   return {
     ...copy,
     check: () => checkMigration(link, source),
+    compare: async () => [
+      ...(link.adoption?.isDump ? [] : await leftBehind(link, source)),
+      ...(await copy.compare()),
+    ],
     follow: async () =>
       link.order().position === undefined
         ? { upstreams: await upstreamsOf(source(), excluded), ...(await copy.follow()) }

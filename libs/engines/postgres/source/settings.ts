@@ -13,6 +13,18 @@ export const excluded = z
       .array(z.string().regex(/^[\w-]{1,63}$/, 'must be the name of an extension'))
       .optional()
       .describe('Extensions that are not created. Nothing else may depend on them.'),
+    largeObjects: z
+      .array(z.string().min(1).max(63))
+      .optional()
+      .describe(
+        'Databases whose large objects may be left behind. A planned promotion waits until each is listed.',
+      ),
+    rows: z
+      .array(z.string().min(1).max(400))
+      .optional()
+      .describe(
+        'Unlogged tables, as DATABASE.SCHEMA.TABLE, and extensions, as DATABASE.EXTENSION, whose rows may be left behind. A planned promotion waits until each is listed.',
+      ),
   })
   .describe('What a migration leaves out.');
 
