@@ -42,7 +42,7 @@ const api = await startScriptedApi(({ url }, response) => {
   const { pathname, searchParams } = new URL(url, 'https://api');
   if (pathname.endsWith('/etcdclusters/carts')) return reply(response, 200, resource);
   const lists: Record<string, object[]> = {
-    pods: [crashing],
+    pods: pathname.includes('/namespaces/shop/') ? [crashing] : [],
     events: [warning],
     secrets: searchParams.has('labelSelector') ? [secret] : [],
   };

@@ -463,7 +463,7 @@ test('a migration, which copies as a major upgrade does', async (t) => {
   await t.test('a planned promotion waits until source.exclude names what is not copied', async () => {
     await source.ask(
       `SELECT lo_create(0); CREATE UNLOGGED TABLE public.cache AS SELECT 1; CREATE EXTENSION hstore;
-        UPDATE pg_extension SET extconfig = '{}' WHERE extname = 'hstore'`,
+        UPDATE pg_extension SET extconfig = '{}', extcondition = '{}' WHERE extname = 'hstore'`,
     );
     const leftBehind = async (exclude: object): Promise<string[]> => {
       const settings = { limits: {}, maxDatabases: 5, exclude };

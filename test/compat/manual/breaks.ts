@@ -31,16 +31,11 @@ interface Refusal {
 
 /** zod reports unknown fields at their parent. */
 const refusalsOf = (issues: z.core.$ZodIssue[] = [], ...parent: string[]): Refusal[] =>
-  issues
-    .flatMap((issue) =>
-      issue.code === 'unrecognized_keys'
-        ? issue.keys.map((key) => ({ ...issue, path: [...issue.path, key] }))
-        : issue,
-    )
-    .map(({ path, message }) => ({
-      field: [...parent, ...path.filter((key) => typeof key === 'string')].join('.'),
-      message,
-    }));
+  issues.flatMap((issue) => {
+    const path = [...parent, ...issue.path.filter((key) => typeof key === 'string')];
+    const paths = issue.code === 'unrecognized_keys' ? issue.keys.map((key) => [...path, key]) : [path];
+    return paths.map((each) => ({ field: each.join('.'), message: issue.message }));
+  });
 
 /** What the API server would refuse or drop, and what Quorate would then refuse. */
 const checks = new Map(

@@ -26,9 +26,9 @@ export function migrationSession(link: SourceLink): SourceSession {
   return {
     ...copy,
     check: () => checkMigration(link, source),
-    compare: async () => [
+    compare: async (isAtRest) => [
       ...(link.adoption?.isDump ? [] : await leftBehind(link, source)),
-      ...(await copy.compare()),
+      ...(await copy.compare(isAtRest)),
     ],
     follow: async () =>
       link.order().position === undefined

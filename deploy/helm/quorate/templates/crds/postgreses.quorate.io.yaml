@@ -1116,6 +1116,21 @@ spec:
                           items:
                             type: string
                             pattern: ^[\w-]{1,63}$
+                        largeObjects:
+                          description: Databases whose large objects may be left behind. A planned promotion waits until each is listed.
+                          type: array
+                          items:
+                            type: string
+                            minLength: 1
+                            maxLength: 63
+                        rows:
+                          description: Unlogged tables, as DATABASE.SCHEMA.TABLE, and extensions, as DATABASE.EXTENSION, whose rows may
+                            be left behind. A planned promotion waits until each is listed.
+                          type: array
+                          items:
+                            type: string
+                            minLength: 1
+                            maxLength: 400
                       description: What a migration leaves out.
                   description: A database that a new cluster copies and then follows, read-only, until "quorate promote".
                 majorUpgrade:
