@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'yaml';
+import { policyTypeOf } from '../../libs/kube/admission-policy.ts';
 import type { KubeObject } from '../../libs/kube/object.ts';
-import { policyTypeOf } from '../../services/worker/policies.ts';
 
 /** The ClusterServiceVersion: the chart's workloads, their RBAC rules, and the list of its CRDs. */
 

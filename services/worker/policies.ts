@@ -1,6 +1,7 @@
 import { messageOf } from '../../libs/errors/catalogue.ts';
+import { policyTypeOf } from '../../libs/kube/admission-policy.ts';
 import type { Kube } from '../../libs/kube/kube.ts';
-import type { KubeObject, ResourceType } from '../../libs/kube/object.ts';
+import type { KubeObject } from '../../libs/kube/object.ts';
 import { kubesOf } from '../../libs/kube/registered/settings.ts';
 import { wait } from '../../libs/service/backoff.ts';
 import type { Log } from '../../libs/service/log.ts';
@@ -8,19 +9,6 @@ import type { Service } from '../../libs/service/run.ts';
 import type { workerSettings } from './settings.ts';
 
 const retryMs = 1000;
-
-const plurals: Record<string, string> = {
-  ValidatingAdmissionPolicy: 'validatingadmissionpolicies',
-  ValidatingAdmissionPolicyBinding: 'validatingadmissionpolicybindings',
-};
-
-export const policyTypeOf = ({ kind }: KubeObject): ResourceType => ({
-  group: 'admissionregistration.k8s.io',
-  version: 'v1',
-  kind,
-  plural: plurals[kind] ?? '',
-  namespaced: false,
-});
 
 /**
  * Runs the service once the chart's admission policies are applied, because an OLM bundle cannot hold them. Without them, a User

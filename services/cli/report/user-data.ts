@@ -1,3 +1,4 @@
+import { rowQuotations } from '../../../libs/engines/row-quotations.ts';
 import { mapTexts } from './redact.ts';
 
 /** Keeps a database's contents out of a bug report. Pure. */
@@ -11,12 +12,7 @@ const leftOut = '(left out; see --logs)';
 const quotations = [
   // A failed container's last line, as facts, conditions and Events have it.
   /(exit code \d+: ).*/s,
-  // PostgreSQL
-  /(Key \(.*?\)=|Failing row contains |COPY \S+ line \d+|invalid input (?:syntax|value) for [^:]*: ).*/s,
-  // MySQL
-  /(Duplicate entry |Incorrect \w+ value: ).*/s,
-  // MongoDB
-  /(dup key: ).*/s,
+  ...rowQuotations,
 ];
 
 /** Kubernetes copies the end of a failed container's log into the pod's status, and from there it reaches statuses and records. */

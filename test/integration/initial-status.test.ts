@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { crdOf } from '../kube/crd.ts';
-import { definitionsOf } from '../reconciler/definitions.ts';
-import { applyDefaults } from '../sandbox/api/schema.ts';
-import { compileSchema } from '../sandbox/api/validation.ts';
-import { engines } from './index.ts';
+import { engines } from '../../libs/engines/index.ts';
+import { crdOf } from '../../libs/kube/crd.ts';
+import { definitionsOf } from '../../libs/reconciler/definitions.ts';
+import { applyDefaults } from '../../libs/sandbox/api/schema.ts';
+import { compileSchema } from '../../libs/sandbox/api/validation.ts';
 
 /** test/e2e/real/platform.test.ts shows that Helm then waits. */
 test('a new resource of every kind has a valid status that tells kstatus that Quorate has not seen it', () => {
