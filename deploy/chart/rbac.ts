@@ -93,7 +93,14 @@ export function rightsTemplates(engines: readonly Engine[]): string {
   ];
   const clusters = engines
     .filter(({ roles }) => roles !== undefined)
-    .map(({ resource: { group, plural, kind } }) => ({ group, plural, kind }));
+    .map(({ resource: { group, plural, kind, protections = [] } }) => ({
+      ...{ group, plural, kind },
+      // The policies must ask these kinds for what the others get by default.
+      lacksLogin: protections.some(({ name, isOffByDefault }) => name === 'login' && isOffByDefault),
+      admitsPlaintext: protections.some(
+        (each) => each.name === 'tls' && Object(each.defaultValue({})).allowPlaintext,
+      ),
+    }));
   const made = [...engines.flatMap(({ creates = [] }) => creates), backupResource, restoreResource];
   const owned: ResourceType[] = engines.flatMap((engine) => engine.owned);
   const definitions = definitionsOf(engines);

@@ -1330,8 +1330,8 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     scrapers:
-                      description: 'With spec.networkPolicy: who may reach the metrics port, as "from" in a NetworkPolicy. If unset,
-                        anyone may.'
+                      description: Who may reach the metrics port, as "from" in a NetworkPolicy. With networkPolicy.defaultClients,
+                        the default is the chart value networkPolicies.scrapers. Otherwise anyone may.
                       minItems: 1
                       type: array
                       items:

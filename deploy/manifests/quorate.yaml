@@ -990,8 +990,8 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     scrapers:
-                      description: 'With spec.networkPolicy: who may reach the metrics port, as "from" in a NetworkPolicy. If unset,
-                        anyone may.'
+                      description: Who may reach the metrics port, as "from" in a NetworkPolicy. With networkPolicy.defaultClients,
+                        the default is the chart value networkPolicies.scrapers. Otherwise anyone may.
                       minItems: 1
                       type: array
                       items:
@@ -2793,8 +2793,8 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     scrapers:
-                      description: 'With spec.networkPolicy: who may reach the metrics port, as "from" in a NetworkPolicy. If unset,
-                        anyone may.'
+                      description: Who may reach the metrics port, as "from" in a NetworkPolicy. With networkPolicy.defaultClients,
+                        the default is the chart value networkPolicies.scrapers. Otherwise anyone may.
                       minItems: 1
                       type: array
                       items:
@@ -4612,8 +4612,8 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     scrapers:
-                      description: 'With spec.networkPolicy: who may reach the metrics port, as "from" in a NetworkPolicy. If unset,
-                        anyone may.'
+                      description: Who may reach the metrics port, as "from" in a NetworkPolicy. With networkPolicy.defaultClients,
+                        the default is the chart value networkPolicies.scrapers. Otherwise anyone may.
                       minItems: 1
                       type: array
                       items:
@@ -6798,8 +6798,8 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     scrapers:
-                      description: 'With spec.networkPolicy: who may reach the metrics port, as "from" in a NetworkPolicy. If unset,
-                        anyone may.'
+                      description: Who may reach the metrics port, as "from" in a NetworkPolicy. With networkPolicy.defaultClients,
+                        the default is the chart value networkPolicies.scrapers. Otherwise anyone may.
                       minItems: 1
                       type: array
                       items:
@@ -8378,8 +8378,8 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     scrapers:
-                      description: 'With spec.networkPolicy: who may reach the metrics port, as "from" in a NetworkPolicy. If unset,
-                        anyone may.'
+                      description: Who may reach the metrics port, as "from" in a NetworkPolicy. With networkPolicy.defaultClients,
+                        the default is the chart value networkPolicies.scrapers. Otherwise anyone may.
                       minItems: 1
                       type: array
                       items:
@@ -10713,8 +10713,8 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     scrapers:
-                      description: 'With spec.networkPolicy: who may reach the metrics port, as "from" in a NetworkPolicy. If unset,
-                        anyone may.'
+                      description: Who may reach the metrics port, as "from" in a NetworkPolicy. With networkPolicy.defaultClients,
+                        the default is the chart value networkPolicies.scrapers. Otherwise anyone may.
                       minItems: 1
                       type: array
                       items:
@@ -12172,8 +12172,8 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     scrapers:
-                      description: 'With spec.networkPolicy: who may reach the metrics port, as "from" in a NetworkPolicy. If unset,
-                        anyone may.'
+                      description: Who may reach the metrics port, as "from" in a NetworkPolicy. With networkPolicy.defaultClients,
+                        the default is the chart value networkPolicies.scrapers. Otherwise anyone may.
                       minItems: 1
                       type: array
                       items:
@@ -14159,8 +14159,8 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     scrapers:
-                      description: 'With spec.networkPolicy: who may reach the metrics port, as "from" in a NetworkPolicy. If unset,
-                        anyone may.'
+                      description: Who may reach the metrics port, as "from" in a NetworkPolicy. With networkPolicy.defaultClients,
+                        the default is the chart value networkPolicies.scrapers. Otherwise anyone may.
                       minItems: 1
                       type: array
                       items:
@@ -15868,8 +15868,8 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     scrapers:
-                      description: 'With spec.networkPolicy: who may reach the metrics port, as "from" in a NetworkPolicy. If unset,
-                        anyone may.'
+                      description: Who may reach the metrics port, as "from" in a NetworkPolicy. With networkPolicy.defaultClients,
+                        the default is the chart value networkPolicies.scrapers. Otherwise anyone may.
                       minItems: 1
                       type: array
                       items:
@@ -18705,8 +18705,8 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     scrapers:
-                      description: 'With spec.networkPolicy: who may reach the metrics port, as "from" in a NetworkPolicy. If unset,
-                        anyone may.'
+                      description: Who may reach the metrics port, as "from" in a NetworkPolicy. With networkPolicy.defaultClients,
+                        the default is the chart value networkPolicies.scrapers. Otherwise anyone may.
                       minItems: 1
                       type: array
                       items:

@@ -282,3 +282,39 @@
 - why: The start script of new MySQL pods knows convertToInnodb.
   90858537:
     createPod spec.containers.command: mysql
+
+- why: PVCs record that they are retained for good. The record of the working config waits for that write.
+  2cd8b83d:
+    createClaim metadata.annotations: adopted app etcd kafka mongodb mysql nats postgres redis session shortest-app shortest-cassandra shortest-kafka shortest-mongodb shortest-mysql shortest-nats shortest-postgres shortest-redis shortest-zookeeper snapshot standby
+    adds takeClaim: adopted app etcd kafka mongodb mysql nats postgres redis session shortest-app shortest-cassandra shortest-kafka shortest-mongodb shortest-mysql shortest-nats shortest-postgres shortest-redis shortest-zookeeper snapshot standby
+    recordNotes args.claims.annotations.quorate.io/keep-after-delete: adopted etcd kafka mongodb mysql nats postgres redis session shortest-cassandra shortest-kafka shortest-mongodb shortest-mysql shortest-nats shortest-postgres shortest-redis shortest-zookeeper snapshot standby
+    drops recordNotes: adopted kafka mongodb mysql redis session shortest-kafka shortest-mongodb shortest-mysql
+    takeClaim args.annotations.quorate.io/keep-after-delete: app mongodb mysql postgres shortest-app shortest-cassandra shortest-mongodb shortest-mysql shortest-postgres snapshot standby
+    createVolume metadata.annotations: snapshot
+  90858537:
+    createClaim metadata.annotations: adopted app cassandra etcd kafka mongodb mysql nats postgres redis session snapshot standby zookeeper
+    adds takeClaim: adopted app cassandra etcd kafka mongodb mysql nats postgres redis session snapshot standby zookeeper
+    recordNotes args.claims.annotations.quorate.io/keep-after-delete: adopted cassandra etcd kafka mongodb mysql nats postgres redis session snapshot standby zookeeper
+    drops recordNotes: adopted kafka mongodb mysql redis session
+    takeClaim args.annotations.quorate.io/keep-after-delete: app cassandra mongodb mysql postgres snapshot standby
+    createVolume metadata.annotations: snapshot
+  7cd2b132:
+    createClaim metadata.annotations: app cassandra etcd kafka mongodb mysql nats postgres redis session standby zookeeper
+    adds takeClaim: app cassandra etcd kafka mongodb mysql nats postgres redis session standby zookeeper
+    takeClaim args.annotations.quorate.io/keep-after-delete: app cassandra mongodb mysql postgres standby
+    recordNotes args.claims.annotations.quorate.io/keep-after-delete: cassandra etcd kafka mongodb mysql nats postgres redis session standby zookeeper
+    drops recordNotes: kafka mongodb mysql redis session
+  18538203:
+    createClaim metadata.annotations: all
+    adds takeClaim: all
+    takeClaim args.annotations.quorate.io/keep-after-delete: app cassandra mongodb mysql postgres standby
+    recordNotes args.claims.annotations.quorate.io/keep-after-delete: cassandra etcd kafka mongodb mysql nats postgres redis session standby zookeeper
+    drops recordNotes: kafka mongodb mysql redis session
+  69c6756e:
+    adds takeClaim: all
+    recordNotes args.claims.annotations.quorate.io/keep-after-delete: cassandra etcd kafka mongodb mysql nats postgres redis session zookeeper
+    takeClaim args.annotations.quorate.io/keep-after-delete: mongodb mysql postgres
+
+- why: New pods of a primary watch whether they are cut off.
+  2cd8b83d:
+    createPod spec.containers.command: adopted mysql postgres redis session shortest-mysql shortest-postgres shortest-redis snapshot staging standby

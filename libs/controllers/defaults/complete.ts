@@ -4,6 +4,7 @@ import { mergePatch } from '../../kube/merge-patch.ts';
 import type { KubeObject } from '../../kube/object.ts';
 import { applies, isWaived } from '../../members/spec/protections.ts';
 import { type ProtectionChoices, protectionChoices } from '../../members/state/protections.ts';
+import type { Engine } from '../../reconciler/contract.ts';
 import { sortedJson } from '../../reconciler/digest.ts';
 import { type Protection, protectionsAnnotation } from '../../reconciler/protection.ts';
 import { onlyAt, valueAt } from '../preset/fields.ts';
@@ -118,3 +119,12 @@ export const choicesIn = (
 /** The values that follow from those choices. Clients without TLS must not be locked out, nor admitted. */
 export const valuesFor = ({ tlsOnly }: ProtectionChoices = {}): Fields =>
   tlsOnly === undefined ? {} : { tls: tlsOnly ? {} : { allowPlaintext: true } };
+
+/** Those that the clients, the bucket or the source of another database may lack. */
+const ofSurroundings = ['login', 'tls', 'backupEncryption', 'sourceTls'];
+
+/** For a spec that describes an existing database: it says by name what that database does without. */
+export function withWaiversOfSource({ protections = [] }: Engine['resource'], spec: Fields): Fields {
+  const lacked = protections.filter((each) => ofSurroundings.includes(each.name) && isUnstated(each, spec));
+  return { ...spec, ...Object.fromEntries(lacked.map(({ waiver }) => [waiver.field, waiver.value])) };
+}

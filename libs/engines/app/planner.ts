@@ -3,4 +3,4 @@ import { appRules } from './rules.ts';
 import { plan } from './runbook.ts';
 
 /** Increment the version whenever the runbook's decisions change. */
-export const planner = plannerFor(appRules, 10, plan);
+export const planner = plannerFor(appRules, 11, plan);

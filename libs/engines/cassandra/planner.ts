@@ -2,4 +2,4 @@ import { plannerFor } from '../../sdk/internal/plan.ts';
 import { cassandraRules } from './rules.ts';
 import { plan } from './runbook.ts';
 
-export const planner = plannerFor(cassandraRules, 13, plan);
+export const planner = plannerFor(cassandraRules, 14, plan);

@@ -2,4 +2,4 @@ import { plannerFor } from '../../sdk/internal/plan.ts';
 import { kafkaRules } from './rules.ts';
 import { plan } from './runbook.ts';
 
-export const planner = plannerFor(kafkaRules, 17, plan);
+export const planner = plannerFor(kafkaRules, 18, plan);

@@ -1,4 +1,5 @@
 import { parse } from 'yaml';
+import { withWaiversOfSource } from '../../../libs/controllers/defaults/complete.ts';
 import { resourceTypeOf } from '../../../libs/kube/definition.ts';
 import { selects } from '../../../libs/kube/label-selector.ts';
 import { mergePatch } from '../../../libs/kube/merge-patch.ts';
@@ -104,7 +105,10 @@ export async function propose(place: Place, source: Source, asked: Asked): Promi
   const rehearsed = (given: unknown) => rehearse(place, source, name, given as AdoptingSpec, [stays]);
   const first = invalid.length > 0 ? undefined : await rehearsed(draft);
   const networkPolicy = first && carriedPolicy(first.network);
-  const spec = patched(own, [...patches, { networkPolicy }, ...edits]);
+  const spec = withWaiversOfSource(
+    engine.resource,
+    Object(patched(own, [...patches, { networkPolicy }, ...edits])),
+  );
   const rehearsal = networkPolicy ? await rehearsed(spec) : first;
   const { openings = [], otherPods = [] } = rehearsal ?? {};
   const checked = rehearsal

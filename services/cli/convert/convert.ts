@@ -1,3 +1,4 @@
+import { withWaiversOfSource } from '../../../libs/controllers/defaults/complete.ts';
 import { engineOf } from '../../../libs/engines/index.ts';
 import { operators } from '../../../libs/engines/other-operators.ts';
 import { QuorateError } from '../../../libs/errors/catalogue.ts';
@@ -70,7 +71,7 @@ function convertCluster(
     manifest: {
       ...{ apiVersion: `${resource.group}/${resource.version}`, kind: resource.kind },
       metadata: { name: newName, ...(object.metadata.namespace !== undefined && { namespace }) },
-      spec,
+      spec: withWaiversOfSource(resource, spec),
     },
     notes: [...notes],
     leftOut: [

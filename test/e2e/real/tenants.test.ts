@@ -76,7 +76,9 @@ test('each policy refuses with its name, and a cluster from before it can still 
     await stage.apply(object);
     after(() => stage.feed('delete', object));
   }
-  await until('the policies are in force', () => refusalOf('create', cluster('Postgres', {})));
+  await until('the policies are in force', () =>
+    refusalOf('create', cluster('Postgres', { allowUnencrypted: true })),
+  );
 
   const tls = {};
   const sidecars = [{ name: 'agent', image: 'example.org/agent:1' }];
@@ -85,16 +87,17 @@ test('each policy refuses with its name, and a cluster from before it can still 
     listeners: [{ name: 'more', port: 9100, tls: true, authentication: 'scram-sha-512', ...fields }],
   });
   const cases: [kind: string, spec: object, refusal: RegExp][] = [
-    ['Postgres', {}, /policies.requireTls: .*Set spec.tls/],
+    ['Postgres', {}, /^$/],
+    ['Postgres', { allowUnencrypted: true }, /policies.requireTls: .*Remove spec.allowUnencrypted/],
+    ['Cluster', {}, /policies.requireTls: .*Set spec.tls/],
     ['Postgres', { tls }, /^$/],
     ['App', { image: 'docker.io/library/nginx:1' }, /^$/],
-    ...['Redis', 'Nats', 'ZooKeeper'].map((kind): [string, object, RegExp] => [
+    ...['Redis', 'Nats', 'ZooKeeper', 'Kafka'].map((kind): [string, object, RegExp] => [
       kind,
-      { tls },
-      /requireAuthentication: .*spec.password/,
+      { allowUnauthenticated: true },
+      /requireAuthentication: .*spec.allowUnauthenticated/,
     ]),
     ['EtcdCluster', { size: 3, tls }, /requireAuthentication: .*spec.password/],
-    ['Kafka', { tls }, /requireAuthentication: .*spec.users/],
     ['MongoDB', { tls, allowUnauthenticated: true }, /requireAuthentication: .*spec.allowUnauthenticated/],
     ['Kafka', { tls, users: [] }, /^$/],
     ['Kafka', withListener({}), /^$/],
@@ -143,7 +146,10 @@ test('each policy refuses with its name, and a cluster from before it can still 
   // Quorate's write of a Preset's values is validated like any other.
   const taken = { name: 'shop', annotations: { 'quorate.io/preset': '{}' } };
   assert.match(
-    await refusalOf('create', { ...cluster('Postgres', { preset: 'a' }), metadata: taken }),
+    await refusalOf('create', {
+      ...cluster('Postgres', { preset: 'a', allowUnencrypted: true }),
+      metadata: taken,
+    }),
     /requireTls/,
   );
 });

@@ -205,16 +205,16 @@
 {{- end }}
 {{- end }}
 {{- define "quorate.clusterKinds" }}
-- {"group":"etcd.database.coreos.com","plural":"etcdclusters","kind":"EtcdCluster"}
-- {"group":"quorate.io","plural":"redises","kind":"Redis"}
-- {"group":"quorate.io","plural":"postgreses","kind":"Postgres"}
-- {"group":"mysql.oracle.com","plural":"mysqlclusters","kind":"Cluster"}
-- {"group":"quorate.io","plural":"mongodbs","kind":"MongoDB"}
-- {"group":"quorate.io","plural":"zookeepers","kind":"ZooKeeper"}
-- {"group":"quorate.io","plural":"kafkas","kind":"Kafka"}
-- {"group":"quorate.io","plural":"cassandras","kind":"Cassandra"}
-- {"group":"quorate.io","plural":"nats","kind":"Nats"}
-- {"group":"quorate.io","plural":"apps","kind":"App"}
+- {"group":"etcd.database.coreos.com","plural":"etcdclusters","kind":"EtcdCluster","lacksLogin":true,"admitsPlaintext":true}
+- {"group":"quorate.io","plural":"redises","kind":"Redis","lacksLogin":false,"admitsPlaintext":false}
+- {"group":"quorate.io","plural":"postgreses","kind":"Postgres","lacksLogin":false,"admitsPlaintext":false}
+- {"group":"mysql.oracle.com","plural":"mysqlclusters","kind":"Cluster","lacksLogin":false,"admitsPlaintext":true}
+- {"group":"quorate.io","plural":"mongodbs","kind":"MongoDB","lacksLogin":false,"admitsPlaintext":false}
+- {"group":"quorate.io","plural":"zookeepers","kind":"ZooKeeper","lacksLogin":false,"admitsPlaintext":false}
+- {"group":"quorate.io","plural":"kafkas","kind":"Kafka","lacksLogin":false,"admitsPlaintext":false}
+- {"group":"quorate.io","plural":"cassandras","kind":"Cassandra","lacksLogin":false,"admitsPlaintext":false}
+- {"group":"quorate.io","plural":"nats","kind":"Nats","lacksLogin":false,"admitsPlaintext":false}
+- {"group":"quorate.io","plural":"apps","kind":"App","lacksLogin":false,"admitsPlaintext":false}
 {{- end }}
 {{- define "quorate.console.engineRules" }}
 - apiGroups: [etcd.database.coreos.com]

@@ -1,15 +1,26 @@
 {{- $policies := .Values.policies | default dict }}
 {{- $refusals := list }}
+{{- $kinds := include "quorate.clusterKinds" . | fromYamlArray }}
 {{- if $policies.requireTls }}
 {{- $refusals = append $refusals (list "SPEC.?allowUnencrypted.orValue(false)" "policies.requireTls: clusters must use TLS. Remove spec.allowUnencrypted" "!has(SPEC.tls)") }}
-{{- $refusals = append $refusals (list "object.kind in ['EtcdCluster', 'Cluster'] && !has(SPEC.tls) && !has(SPEC.sslSecret) && !SPEC.?TLS.?static.?member.?serverSecret.hasValue()" "policies.requireTls: clusters must use TLS. Set spec.tls: {}") }}
+{{- range $kinds }}
+{{- if .admitsPlaintext }}
+{{- $isPlain := printf "object.kind == '%s' && !has(SPEC.tls) && !has(SPEC.sslSecret) && !SPEC.?TLS.?static.?member.?serverSecret.hasValue()" .kind }}
+{{- $refusals = append $refusals (list $isPlain "policies.requireTls: clusters must use TLS. Set spec.tls: {}") }}
+{{- end }}
+{{- end }}
 {{- $refusals = append $refusals (list "SPEC.?tls.?allowPlaintext.orValue(false)" "policies.requireTls: clients must use TLS. Remove spec.tls.allowPlaintext") }}
 {{- $refusals = append $refusals (list "has(SPEC.listeners) && SPEC.listeners.exists(l, !l.tls)" "policies.requireTls: clients must use TLS. Set tls: true in spec.listeners") }}
 {{- end }}
 {{- if $policies.requireAuthentication }}
 {{- $refusals = append $refusals (list "SPEC.?allowUnauthenticated.orValue(false)" "policies.requireAuthentication: clients must authenticate. Remove spec.allowUnauthenticated" "!has(SPEC.password) && !has(SPEC.users)") }}
 {{- $refusals = append $refusals (list "has(SPEC.listeners) && SPEC.listeners.exists(l, l.authentication == 'none')" "policies.requireAuthentication: clients must authenticate. Choose another authentication in spec.listeners") }}
-{{- $refusals = append $refusals (list "object.kind == 'EtcdCluster' && !has(SPEC.password) && !SPEC.?TLS.?static.?operatorSecret.hasValue()" "policies.requireAuthentication: clients must authenticate. Set spec.password") }}
+{{- range $kinds }}
+{{- if .lacksLogin }}
+{{- $isOpen := printf "object.kind == '%s' && !has(SPEC.password) && !SPEC.?TLS.?static.?operatorSecret.hasValue()" .kind }}
+{{- $refusals = append $refusals (list $isOpen "policies.requireAuthentication: clients must authenticate. Set spec.password") }}
+{{- end }}
+{{- end }}
 {{- end }}
 {{- if $policies.forbidHostNetwork }}
 {{- $refusals = append $refusals (list "SPEC.?hostNetwork.orValue(false)" "policies.forbidHostNetwork: members may not use the node's network. Remove spec.hostNetwork") }}
