@@ -20,10 +20,6 @@ export function endSearch(pod: Pod, nowMs: number): void {
   if (nowMs - Date.parse(pod.metadata.creationTimestamp ?? '') < searchMs) return;
   const message = JSON.stringify({ folder: null } satisfies Found);
   const terminated = { exitCode: 0, message, finishedAt: new Date(nowMs).toISOString() };
-  pod.status = {
-    ...pod.status,
-    phase: 'Succeeded',
-    conditions: [],
-    containerStatuses: [{ name: 'backup', state: { terminated } }],
-  };
+  const container = { name: 'backup', state: { terminated } };
+  pod.status = { ...pod.status, phase: 'Succeeded', conditions: [], containerStatuses: [container] };
 }
