@@ -13,8 +13,6 @@ metadata: { name: db, namespace: bullmq-data }
 spec:
   shards: 1
   replicas: 1
-  password: {}
-  tls: {}
   replicaService: true
   tenants: [{ namespace: bullmq, maxUsers: 1 }]
 ---

@@ -13,8 +13,6 @@ metadata: { name: db, namespace: celery-data }
 spec:
   shards: 1
   replicas: 1
-  password: {}
-  tls: {}
   tenants: [{ namespace: celery, maxUsers: 1 }]
 ---
 apiVersion: quorate.io/v1alpha1

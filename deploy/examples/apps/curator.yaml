@@ -8,5 +8,3 @@ kind: ZooKeeper
 metadata: { name: db, namespace: curator }
 spec:
   members: 3
-  password: {}
-  tls: {}

@@ -12,7 +12,6 @@ kind: Postgres
 metadata: { name: db, namespace: debezium-data }
 spec:
   members: 3
-  tls: {}
   config: { wal_level: logical }
   tenants: [{ namespace: debezium, prefix: cdc, maxUsers: 2, maxDatabases: 1, allow: { replication: true } }]
 ---
@@ -21,8 +20,6 @@ kind: Kafka
 metadata: { name: events, namespace: debezium-data }
 spec:
   members: 3
-  tls: {}
-  users: []
   tenants: [{ namespace: debezium, prefix: cdc, maxUsers: 1, allow: { manageTopics: true } }]
 ---
 apiVersion: quorate.io/v1alpha1

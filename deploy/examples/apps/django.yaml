@@ -12,7 +12,6 @@ kind: Postgres
 metadata: { name: db, namespace: django-data }
 spec:
   members: 3
-  tls: {}
   pooler: { replicas: 1, config: { query_wait_timeout: 60 } }
   tenants:
     - namespace: django

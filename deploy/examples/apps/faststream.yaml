@@ -8,5 +8,3 @@ kind: Nats
 metadata: { name: db, namespace: faststream }
 spec:
   members: 3
-  password: {}
-  tls: {}

@@ -13,7 +13,6 @@ metadata: { name: events, namespace: kafka-streams-data }
 spec:
   members: 3
   tls: { allowPlaintext: true }
-  users: []
   tenants:
     - namespace: kafka-streams
       prefix: streams

@@ -12,7 +12,6 @@ kind: MongoDB
 metadata: { name: db, namespace: mongoose-data }
 spec:
   members: 3
-  tls: {}
   tenants: [{ namespace: mongoose, maxUsers: 1, maxDatabases: 1, allow: { monitoring: true } }]
 ---
 apiVersion: quorate.io/v1alpha1

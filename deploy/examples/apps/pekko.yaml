@@ -28,6 +28,7 @@ kind: App
 metadata: { name: shop, namespace: pekko }
 spec:
   members: 3
+  persistence: false
   image: example.com/shop:1  # Yours, with bash, Java and the application's jars in /app.
   command: [bash, /config/start.sh]
   ports: { client: 8080, remoting: 17355 }

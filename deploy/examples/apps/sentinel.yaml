@@ -9,7 +9,7 @@ metadata: { name: db, namespace: sentinel }
 spec:
   shards: 1
   replicas: 1
-  password: {}
+  allowUnencrypted: true # These clients are configured without TLS.
   sentinel:
     masterName: shop
     password: {}

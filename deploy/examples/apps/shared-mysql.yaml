@@ -9,7 +9,6 @@ metadata: { name: db, namespace: shared-mysql }
 spec:
   members: 3
   tls: {}
-  networkPolicy: {}
   convertToInnodb: true                      # MediaWiki asks for a MyISAM table.
   users:
     - { name: wiki }

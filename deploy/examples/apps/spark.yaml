@@ -25,6 +25,7 @@ kind: App
 metadata: { name: worker, namespace: spark }
 spec:
   members: 2
+  persistence: false
   image: docker.io/apache/spark:4.3.0
   command:
     - /opt/spark/bin/spark-class

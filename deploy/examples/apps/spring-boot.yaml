@@ -12,7 +12,6 @@ kind: Postgres
 metadata: { name: db, namespace: spring-boot-data }
 spec:
   members: 3
-  tls: {}
   tenants: [{ namespace: spring-boot, prefix: shop, maxUsers: 2, maxDatabases: 1 }]
 ---
 apiVersion: quorate.io/v1alpha1

@@ -12,7 +12,6 @@ kind: Cassandra
 metadata: { name: db, namespace: spring-cassandra-data }
 spec:
   members: 3
-  tls: {}
   tenants:
     - { namespace: spring-cassandra, prefix: shop, maxUsers: 1, allow: { createDatabases: true } }
 ---

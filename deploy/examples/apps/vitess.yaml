@@ -21,7 +21,6 @@ metadata: { name: db, namespace: vitess }
 spec:
   members: 3
   tls: {}
-  networkPolicy: {}
   users:
     - name: vitess
       monitoring: true
@@ -62,6 +61,7 @@ metadata: { name: tablet, namespace: vitess }
 spec:
   members: 1
   image: docker.io/vitess/lite:v24.0.4
+  persistence: false
   command: [bash, /scripts/tablet.sh]
   ports: { client: 16100, web: 15100 }
   ready: { httpGet: { path: /debug/health, port: web }, periodSeconds: 2 }
@@ -81,6 +81,7 @@ metadata: { name: gate, namespace: vitess }
 spec:
   members: 2
   image: docker.io/vitess/lite:v24.0.4
+  persistence: false
   command: [bash, /scripts/gate.sh]
   ports: { client: 3306, web: 15001 }
   ready: { httpGet: { path: /debug/health, port: web }, periodSeconds: 2 }
