@@ -382,7 +382,7 @@ test('recovery finds the newest backup, says none only of an empty place, and ne
   const { folder } = await backUp('a', Buffer.from('two'));
   assert.deepEqual(
     [await find('shop/ns/orders'), await find('shop/ns/order')],
-    [{ folder, needs: { volumes: { data: { bytes: 6, archiveBytes: 0 } } } }, { folder: null }],
+    [{ folder, needs: { version: '1', volumes: { data: { bytes: 6, archiveBytes: 0 } } } }, { folder: null }],
   );
   writeFileSync(join(root, folder, 'manifest.json'), 'half');
   await assert.rejects(find('shop/ns/orders'), { code: 'BACKUP_DAMAGED' });

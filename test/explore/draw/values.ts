@@ -229,6 +229,8 @@ export function valuesFor(engine: Engine): Record<string, Values> {
     'password.secretKey': missing,
     'source.exclude.databases': { bad: [['missing']] },
     'source.exclude.extensions': { bad: [['missing']] },
+    'source.exclude.largeObjects': { bad: [['missing']] },
+    'source.exclude.rows': { bad: [['missing']] },
     'backup.drillQueries':
       name in trueQueries
         ? { good: [[{ query: trueQueries[name] }]] }
