@@ -18,7 +18,7 @@ const members = [1, 2, 3].map((number) => `${name}-${number}`);
 
 const seen = await openStage({ servers: [example.servers] });
 const { stage, watched } = seen;
-const cluster = adoptCluster(seen, { after }, name, {});
+const cluster = adoptCluster(seen, { after }, name, { claims: true });
 
 test('the example becomes three ready members after kubectl apply', async (t) => {
   const startedMs = performance.now();
@@ -36,7 +36,8 @@ test('the status has every field that users of the etcd operator know', async ()
     const now = watched.resource(name);
     return statusOf(now).readyMembers === 3 && conditionOf(now, 'Recovering')?.status === 'False' && now;
   });
-  const { conditions = [], placement: _, topology, failovers, ...status } = statusOf(resource);
+  const { conditions = [], placement: _, topology, failovers, certificate, ...status } = statusOf(resource);
+  assert.deepEqual(Object.keys(certificate as object).sort(), ['notAfter', 'notBefore']);
   assert.deepEqual([(topology as object[]).length, (failovers as { count: number }).count], [3, 0]);
   assert.deepEqual(status, {
     phase: 'Running',
@@ -49,6 +50,7 @@ test('the status has every field that users of the etcd operator know', async ()
     members: { ready: members, unready: [] },
     currentVersion: version,
     observedGeneration: resource.metadata.generation,
+    risks: ['no login', 'plaintext clients', 'no backup'],
     binding: { name: `${name}-app` },
     selector: `quorate.io/engine=etcd,quorate.io/cluster=${name}`,
   });
@@ -70,8 +72,8 @@ test('the status has every field that users of the etcd operator know', async ()
     Reconciling: 'False',
     Stalled: 'False',
     Open: 'True',
-    // The example has no PVCs.
-    Durable: 'False',
+    Durable: 'True',
+    Protected: 'False',
     // The example of the etcd operator names a version of 2018.
     VersionSupported: 'False',
     SurvivesNodeLoss: survives(nodes),
@@ -109,22 +111,27 @@ test('kubectl explain describes every field of the pod policy', async () => {
 
 test('kubectl describe shows events that read like a log of what was done and why', async () => {
   const wanted = [
+    `IssueCertificate certificate ${name}-tls: the members need it for TLS`,
+    `ApplyNetworkPolicy NetworkPolicy ${name}: restricts the peer and admin ports to the members and Quorate`,
     'RecordNotes recording a new cluster of 3 before creating members, so that it is never bootstrapped twice',
     `ApplyService Service ${name}: gives the members their DNS names, and records the last member number`,
     `ApplyService Service ${name}-client: routes clients to the ready members after the bootstrap`,
     `ApplyBinding Secret ${name}-app: holds the connection details for applications`,
-    `CreatePod pod ${name}-1: seed 1 of 3`,
-    `CreatePod pod ${name}-2: seed 2 of 3`,
-    `CreatePod pod ${name}-3: seed 3 of 3`,
+    ...members.flatMap((member, index) => [
+      `CreateClaim PVC ${member}: holds the member's data`,
+      `CreatePod pod ${member}: seed ${index + 1} of 3`,
+    ]),
     'RecordNotes the cluster is bootstrapped: its seeds have quorum, so any new member must join it',
     `ApplyService Service ${name}-client: routes clients to the ready members`,
     `ApplyBudget PDB ${name}: 2 pods must stay ready during a drain`,
   ];
   // Several observers write the events of different reconciles, so events may arrive out of order.
   const log = await until('the events are written', async () => {
-    // A member's bootstrap is recorded as soon as the member is ready. On a busy machine, a slow member is fenced for a moment.
+    // A member's bootstrap is recorded as soon as the member is ready, and the policy gets a pod as owner once that pod is seen.
+    // On a busy machine, a slow member is fenced for a moment.
     const lines = eventLines(await stage.kubectl('describe', 'etcd', name)).filter(
-      (line) => !/^NoteBegun |^SetLabels pod \S+ (fencing it|lifting its fence)/.test(line),
+      (line) =>
+        !/^NoteBegun |must stay in force|^SetLabels pod \S+ (fencing it|lifting its fence)/.test(line),
     );
     return lines.length > wanted.length && lines;
   });
@@ -235,7 +242,7 @@ const expected: Record<string, RegExp> = {
   'until kubectl exec': /hello\nworld/,
   'npx quorate new': /kind: EtcdCluster/,
   'npx quorate incidents': /Pod example-etcd-cluster-2 was deleted, and not by Quorate/,
-  'npx quorate why': /creates pod example-etcd-cluster-6/,
+  'npx quorate why': /creates pod example-etcd-cluster-2/,
   'npx quorate': /example-etcd-cluster|Usage/,
 };
 
