@@ -13,6 +13,12 @@ export const throughPooler = (binding: Binding): Binding => ({
   host: binding['host']?.replace('-primary.', '-pooler.') ?? '',
 });
 
+/** The application pods are in another namespace. */
+function admitsOtherNamespaces({ cluster }: Run): boolean {
+  const { clients, defaultClients } = Object(cluster.resource?.spec?.['networkPolicy']);
+  return clients !== undefined || defaultClients !== 'Namespace';
+}
+
 /**
  * The applications with default settings: one on the binding Secret, and one on the pooler if there is one. They are restarted
  * only where docs/operations/client-failover.md says that an application must be.
@@ -27,9 +33,15 @@ export class DefaultClients {
     this.#hasAgent = hasAgent;
   }
 
-  #mustWork({ round, cluster, size }: Run): boolean {
+  /** Otherwise they run on this machine, which a NetworkPolicy does not keep out, and where the node agent does not find them. */
+  #runInPods(run: Run): boolean {
+    return this.#hasAgent && admitsOtherNamespaces(run);
+  }
+
+  #mustWork(run: Run): boolean {
+    const { round, cluster, size } = run;
     const isFenced =
-      this.#hasAgent &&
+      this.#runInPods(run) &&
       cluster.engine.name !== 'app' &&
       size > 1 &&
       round.faults === 1 &&
@@ -52,13 +64,15 @@ export class DefaultClients {
   }
 
   async #keep(run: Run, name: string, binding: Binding | undefined): Promise<void> {
-    const [present, login] = [this.#running.get(name), JSON.stringify(binding)];
+    const [present, login] = [this.#running.get(name), JSON.stringify([binding, this.#runInPods(run)])];
     if (present && present.login === login && !present.pod.isLost()) return;
     present?.client.stop();
     this.#running.delete(name);
     if (!binding || this.#isOver) return;
     const { cluster, application, timeline } = run;
-    const pod = this.#hasAgent ? await findApplicationPod(cluster) : { launcher: [], isLost: () => false };
+    const pod = this.#runInPods(run)
+      ? await findApplicationPod(cluster)
+      : { launcher: [], isLost: () => false };
     if (!pod || this.#isOver) return;
     const command = [
       ...pod.launcher,
