@@ -13,7 +13,7 @@ It starts the four nodes and stops them again, which needs root.
   --scenario NAME   replays that for each engine: ${Object.keys(scenarios).join(', ')}
   --minutes N       no round begins after this time (default: 20)
   --seed N          of each engine's first history. The next ones have N + 1 and so on (default: random)
-  --parallel N      so many histories at once. Those with node faults are not drawn, and are replayed alone, but for node-pool, node-incidents and workers
+  --parallel N      so many histories at once. Those with node faults are not drawn, and are replayed alone, but for defaults, node-pool, node-incidents and workers
   --plans           draws only single edits, and compares each with its plan
   --shrink          cuts each FILE down to the steps that its failure needs
   --blackouts       cuts all power during bootstrap, upgrade, clone, backup and restore, of --parallel engines at once
@@ -87,7 +87,8 @@ export function readOptions(args: string[]): Options {
     isOnlyEdits: values.plans,
     hasBlackouts: values.blackouts,
     sharesFaults:
-      ['node-pool', 'node-incidents', 'workers'].includes(values.scenario ?? '') && files.length === 0,
+      ['defaults', 'node-pool', 'node-incidents', 'workers'].includes(values.scenario ?? '') &&
+      files.length === 0,
     where: values.sandbox ? 'sandbox' : values.running ? 'running' : 'nodes',
   };
 }

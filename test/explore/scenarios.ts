@@ -121,11 +121,12 @@ export const scenarios: Record<string, Scenario> = {
       },
       steps: [
         { do: 'probe-as-stranger' },
-        ...when(name !== 'app', { do: 'capture-traffic' }),
         ...onLeader('isolate-with-clients'),
         ...onLeader('delete-all-pods'),
         ...[{ do: 'power-off-all' }, settle],
         ...[{ do: 'recreate' }, settle],
+        // Last, because the engines share the power cut by taking the same steps until then.
+        ...when(name !== 'app', { do: 'capture-traffic' }),
       ],
     },
   ],
