@@ -34,11 +34,18 @@ async function listeningPorts(member: Seen): Promise<number[]> {
   return [...new Set([...sockets.matchAll(/:(\d+)\s/g)].map(([, port]) => Number(port)))];
 }
 
-/** All that the Secret tells but the login: with the CA, which is no secret, and without TLS. */
-function anonymous({ username: _user, password: _password, uri = '', ...rest }: Binding): Binding[] {
+/** All that the Secret tells but the password. The CA and the user's name are no secrets: it tries with and without them. */
+function anonymous({ username, password: _password, uri = '', ...rest }: Binding): Binding[] {
   const open: Binding = { ...rest, uri: uri.replace(/\/\/[^/]*@/, '//') };
   const { 'ca.crt': _authority, ...plain } = open;
-  return [open, { ...plain, uri: uri.replace(/\/\/[^/]*@/, '//').replace(/[?&](tls|ssl)[^&]*/, '') }];
+  const named = username
+    ? [{ ...open, username, password: 'guess', uri: uri.replace(/:[^/:]*@/, ':guess@') }]
+    : [];
+  return [
+    open,
+    ...named,
+    { ...plain, uri: uri.replace(/\/\/[^/]*@/, '//').replace(/[?&](tls|ssl)[^&]*/, '') },
+  ];
 }
 
 async function probe(run: Run): Promise<unknown> {
