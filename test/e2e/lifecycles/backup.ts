@@ -71,7 +71,9 @@ function copyOf(
   const isWhole = () => pods().length === copy.members && pods().every(isReady) && isHealthy();
   async function verify(): Promise<void> {
     await until(`${again} has all its members, and is healthy`, isWhole);
-    assert.doesNotMatch(JSON.stringify(pods()), RegExp(`"claimName":"${backupNames(name).claim}"`));
+    // A member without a PVC cannot restart to release the backup's.
+    if (seen.watched.claims(again).length > 0)
+      assert.doesNotMatch(JSON.stringify(pods()), RegExp(`"claimName":"${backupNames(name).claim}"`));
     await promised?.(again);
   }
   return { name: again, verify };

@@ -286,7 +286,7 @@ if (!isFirst)
   forEach('its next pods do not run as root, and keep their data', 3, async (cluster) => {
     // An unknown image, or one without a shell to chown the volume, keeps its user unless the spec asks.
     const securityContext = { app: { runAsUser: 999, fsGroup: 999 }, etcd: { runAsNonRoot: true } }[
-      cluster.name
+      cluster.lifecycle.engine
     ];
     await cluster.patch({ pod: { labels: { team: 'shop' }, securityContext } });
     await cluster.oneByOne('is recreated', ({ metadata }) => metadata.labels?.['team'] === 'shop');

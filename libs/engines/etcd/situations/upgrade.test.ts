@@ -8,6 +8,7 @@ import {
   firstArgs,
   healthy,
   type MemberFixture,
+  madeFor,
   planFor,
   stepsOf,
   type WorldFixture,
@@ -255,4 +256,14 @@ test('no learners are added during an upgrade to 3.4, because the old members do
   const plan = planFor({ members, size: 5, notes, spec: { version: '3.4.23' } });
   const added = plan.steps.find(({ step }) => step === 'addMember')?.args;
   assert.equal((added as { learner: boolean } | undefined)?.learner, false);
+});
+
+test('a member without a PVC is replaced only once the pod of the one before has ended', () => {
+  const pod = { labels: { team: 'shop' } };
+  const members = [madeFor(1, {}), madeFor(2, {}), madeFor(4, pod)];
+  const removed = madeFor(3, {}, { unlisted: true, pod: 'deleting', podFact: { endsByMs: 90_000 } });
+  const waiting = planFor({ size: 3, spec: { pod }, members: [...members, removed] });
+  assert.deepEqual(stepsOf(waiting), []);
+  assert.match(waiting.message, /example-3 is still terminating/);
+  assert.equal(stepsOf(planFor({ size: 3, spec: { pod }, members }))[0], 'addMember example-5');
 });

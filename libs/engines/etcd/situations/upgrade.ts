@@ -290,17 +290,8 @@ function nextMember(world: QuorateWorld, behind: OutdatedMember[]): Decided | un
   const { member, update } = next;
   const { because } = update;
   const goal = progressText(world);
-  // A member without a PVC would lose its data with its pod. So a new member is added, and `scaleIn` then removes the outdated
-  // one.
-  if (isReplaced(next)) {
-    const added = addOneMember(
-      world,
-      `${goal} (${because}); replacing the others, because they have no PVCs`,
-    );
-    return added && { ...added, class: update.class ?? 'planned' };
-  }
-  // The update waits for a terminating pod, because a removed member may still have clients. A pod on a lost node is not ready,
-  // and is awaited only for its grace period.
+  // The update waits for a terminating pod, because a removed member may still have clients, and because a member that is added
+  // meanwhile would not get the edit (`getsEdit`). A pod on a lost node is not ready, and is awaited only for its grace period.
   const ending = world.pods.find(
     ({ deleting, ready, endsByMs }) => deleting && (ready || (endsByMs ?? 0) >= world.nowMs),
   );
@@ -310,6 +301,15 @@ function nextMember(world: QuorateWorld, behind: OutdatedMember[]): Decided | un
       about: [ending.name],
       requeueAfterMs: 500,
     };
+  // A member without a PVC would lose its data with its pod. So a new member is added, and `scaleIn` then removes the outdated
+  // one.
+  if (isReplaced(next)) {
+    const added = addOneMember(
+      world,
+      `${goal} (${because}); replacing the others, because they have no PVCs`,
+    );
+    return added && { ...added, class: update.class ?? 'planned' };
+  }
   const isVersionChange = !isAssigned(member, wantedVersion);
   const cause = isVersionChange ? `it runs ${member.assigned}, and ${wantedVersion} is wanted` : because;
   const decided = updateMember(world, departure, member, { ...update, because: cause });
