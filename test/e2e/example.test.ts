@@ -54,7 +54,10 @@ test('the status has every field that users of the etcd operator know', async ()
     binding: { name: `${name}-app` },
     selector: `quorate.io/engine=etcd,quorate.io/cluster=${name}`,
   });
-  const held = Object.fromEntries(conditions.map(({ type, status: holds }) => [type, holds]));
+  // The sandbox's volumes are on this machine's disk, however full that is.
+  const { DiskSpaceLow: _disk, ...held } = Object.fromEntries(
+    conditions.map(({ type, status: holds }) => [type, holds]),
+  );
   const nodes = cluster.pods().map(({ spec }) => (spec as { nodeName: string }).nodeName);
   const zoneLabel = '-o=jsonpath={.metadata.labels.topology\\.kubernetes\\.io/zone}';
   const zones = await Promise.all(nodes.map((node) => stage.kubectl('get', 'node', node, zoneLabel)));
@@ -71,7 +74,8 @@ test('the status has every field that users of the etcd operator know', async ()
     Ready: 'True',
     Reconciling: 'False',
     Stalled: 'False',
-    Open: 'True',
+    // Only its own namespace is admitted.
+    Open: 'False',
     Durable: 'True',
     Protected: 'False',
     // The example of the etcd operator names a version of 2018.
