@@ -818,7 +818,8 @@ spec:
                   description: The NetworkPolicy admits any pod to the client port, whatever other policies say.
                   type: boolean
                 allowUnencryptedBackups:
-                  description: "Backups go to the bucket without backup.encryption: whoever reads the bucket reads the data."
+                  description: Allows backups to a bucket without backup.encryption. Anyone with read access to the bucket can
+                    read the data.
                   type: boolean
               required:
                 - image

@@ -1084,7 +1084,8 @@ spec:
                   description: The NetworkPolicy admits any pod to the client port, whatever other policies say.
                   type: boolean
                 allowUnencryptedBackups:
-                  description: "Backups go to the bucket without backup.encryption: whoever reads the bucket reads the data."
+                  description: Allows backups to a bucket without backup.encryption. Anyone with read access to the bucket can
+                    read the data.
                   type: boolean
               required:
                 - image
@@ -2878,7 +2879,7 @@ spec:
                   required:
                     - windows
                 allowUnencrypted:
-                  description: "Members and clients use no TLS: whoever sees the traffic can read the data."
+                  description: Disables TLS for members and clients. Anyone who can capture the traffic can read the data.
                   type: boolean
                 allowWriteLoss:
                   description: A write is acknowledged before it is synced on more than one member. A power loss or a lost
@@ -2888,7 +2889,8 @@ spec:
                   description: "Quorate creates no NetworkPolicy: any pod reaches the peer and admin ports."
                   type: boolean
                 allowUnencryptedBackups:
-                  description: "Backups go to the bucket without backup.encryption: whoever reads the bucket reads the data."
+                  description: Allows backups to a bucket without backup.encryption. Anyone with read access to the bucket can
+                    read the data.
                   type: boolean
             status:
               default:
@@ -4697,10 +4699,10 @@ spec:
                   required:
                     - windows
                 allowUnauthenticated:
-                  description: "Clients need no login: whoever reaches the client port can read and delete all data."
+                  description: Disables authentication. Any client that can reach the client port can read and delete all data.
                   type: boolean
                 allowUnencrypted:
-                  description: "Members and clients use no TLS: whoever sees the traffic can read the data."
+                  description: Disables TLS for members and clients. Anyone who can capture the traffic can read the data.
                   type: boolean
                 allowOpenPorts:
                   description: "Quorate creates no NetworkPolicy: any pod reaches the peer and admin ports."
@@ -4712,7 +4714,8 @@ spec:
                   description: "With false, the members have no PVCs: the data is lost with their pods."
                   type: boolean
                 allowUnencryptedBackups:
-                  description: "Backups go to the bucket without backup.encryption: whoever reads the bucket reads the data."
+                  description: Allows backups to a bucket without backup.encryption. Anyone with read access to the bucket can
+                    read the data.
                   type: boolean
                 allowUnencryptedSource:
                   description: Connects to a source outside Kubernetes without TLS, and so without verifying it.
@@ -6860,10 +6863,10 @@ spec:
                   required:
                     - windows
                 allowUnauthenticated:
-                  description: "Clients need no login: whoever reaches the client port can read and delete all data."
+                  description: Disables authentication. Any client that can reach the client port can read and delete all data.
                   type: boolean
                 allowUnencrypted:
-                  description: "Members and clients use no TLS: whoever sees the traffic can read the data."
+                  description: Disables TLS for members and clients. Anyone who can capture the traffic can read the data.
                   type: boolean
                 allowWriteLoss:
                   description: A write is acknowledged before it is synced on more than one member. A power loss or a lost
@@ -6873,7 +6876,8 @@ spec:
                   description: "Quorate creates no NetworkPolicy: any pod reaches the peer and admin ports."
                   type: boolean
                 allowUnencryptedBackups:
-                  description: "Backups go to the bucket without backup.encryption: whoever reads the bucket reads the data."
+                  description: Allows backups to a bucket without backup.encryption. Anyone with read access to the bucket can
+                    read the data.
                   type: boolean
                 allowUnencryptedSource:
                   description: Connects to a source outside Kubernetes without TLS, and so without verifying it.
@@ -8440,13 +8444,14 @@ spec:
                   required:
                     - windows
                 allowUnencrypted:
-                  description: "Members and clients use no TLS: whoever sees the traffic can read the data."
+                  description: Disables TLS for members and clients. Anyone who can capture the traffic can read the data.
                   type: boolean
                 allowOpenPorts:
                   description: "Quorate creates no NetworkPolicy: any pod reaches the peer and admin ports."
                   type: boolean
                 allowUnencryptedBackups:
-                  description: "Backups go to the bucket without backup.encryption: whoever reads the bucket reads the data."
+                  description: Allows backups to a bucket without backup.encryption. Anyone with read access to the bucket can
+                    read the data.
                   type: boolean
                 allowUnencryptedSource:
                   description: Connects to a source outside Kubernetes without TLS, and so without verifying it.
@@ -10798,13 +10803,14 @@ spec:
                   required:
                     - windows
                 allowUnencrypted:
-                  description: "Members and clients use no TLS: whoever sees the traffic can read the data."
+                  description: Disables TLS for members and clients. Anyone who can capture the traffic can read the data.
                   type: boolean
                 allowOpenPorts:
                   description: "Quorate creates no NetworkPolicy: any pod reaches the peer and admin ports."
                   type: boolean
                 allowUnencryptedBackups:
-                  description: "Backups go to the bucket without backup.encryption: whoever reads the bucket reads the data."
+                  description: Allows backups to a bucket without backup.encryption. Anyone with read access to the bucket can
+                    read the data.
                   type: boolean
                 allowUnencryptedSource:
                   description: Connects to a source outside Kubernetes without TLS, and so without verifying it.
@@ -12257,10 +12263,10 @@ spec:
                   required:
                     - windows
                 allowUnauthenticated:
-                  description: "Clients need no login: whoever reaches the client port can read and delete all data."
+                  description: Disables authentication. Any client that can reach the client port can read and delete all data.
                   type: boolean
                 allowUnencrypted:
-                  description: "Members and clients use no TLS: whoever sees the traffic can read the data."
+                  description: Disables TLS for members and clients. Anyone who can capture the traffic can read the data.
                   type: boolean
                 allowWriteLoss:
                   description: A write is acknowledged before it is synced on more than one member. A power loss or a lost
@@ -12270,7 +12276,8 @@ spec:
                   description: "Quorate creates no NetworkPolicy: any pod reaches the peer and admin ports."
                   type: boolean
                 allowUnencryptedBackups:
-                  description: "Backups go to the bucket without backup.encryption: whoever reads the bucket reads the data."
+                  description: Allows backups to a bucket without backup.encryption. Anyone with read access to the bucket can
+                    read the data.
                   type: boolean
                 allowUnencryptedSource:
                   description: Connects to a source outside Kubernetes without TLS, and so without verifying it.
@@ -14244,7 +14251,7 @@ spec:
                   required:
                     - windows
                 allowUnencrypted:
-                  description: "Members and clients use no TLS: whoever sees the traffic can read the data."
+                  description: Disables TLS for members and clients. Anyone who can capture the traffic can read the data.
                   type: boolean
                 allowWriteLoss:
                   description: A write is acknowledged before it is synced on more than one member. A power loss or a lost
@@ -14254,7 +14261,8 @@ spec:
                   description: "Quorate creates no NetworkPolicy: any pod reaches the peer and admin ports."
                   type: boolean
                 allowUnencryptedBackups:
-                  description: "Backups go to the bucket without backup.encryption: whoever reads the bucket reads the data."
+                  description: Allows backups to a bucket without backup.encryption. Anyone with read access to the bucket can
+                    read the data.
                   type: boolean
                 allowUnencryptedSource:
                   description: Connects to a source outside Kubernetes without TLS, and so without verifying it.
@@ -15930,10 +15938,10 @@ spec:
                   required:
                     - windows
                 allowUnauthenticated:
-                  description: "Clients need no login: whoever reaches the client port can read and delete all data."
+                  description: Disables authentication. Any client that can reach the client port can read and delete all data.
                   type: boolean
                 allowUnencrypted:
-                  description: "Members and clients use no TLS: whoever sees the traffic can read the data."
+                  description: Disables TLS for members and clients. Anyone who can capture the traffic can read the data.
                   type: boolean
                 allowWriteLoss:
                   description: A write is acknowledged before it is synced on more than one member. A power loss or a lost
@@ -15943,7 +15951,8 @@ spec:
                   description: "Quorate creates no NetworkPolicy: any pod reaches the peer and admin ports."
                   type: boolean
                 allowUnencryptedBackups:
-                  description: "Backups go to the bucket without backup.encryption: whoever reads the bucket reads the data."
+                  description: Allows backups to a bucket without backup.encryption. Anyone with read access to the bucket can
+                    read the data.
                   type: boolean
                 allowUnencryptedSource:
                   description: Connects to a source outside Kubernetes without TLS, and so without verifying it.
@@ -18790,16 +18799,17 @@ spec:
                   required:
                     - windows
                 allowUnauthenticated:
-                  description: "Clients need no login: whoever reaches the client port can read and delete all data."
+                  description: Disables authentication. Any client that can reach the client port can read and delete all data.
                   type: boolean
                 allowUnencrypted:
-                  description: "Members and clients use no TLS: whoever sees the traffic can read the data."
+                  description: Disables TLS for members and clients. Anyone who can capture the traffic can read the data.
                   type: boolean
                 allowOpenPorts:
                   description: "Quorate creates no NetworkPolicy: any pod reaches the peer and admin ports."
                   type: boolean
                 allowUnencryptedBackups:
-                  description: "Backups go to the bucket without backup.encryption: whoever reads the bucket reads the data."
+                  description: Allows backups to a bucket without backup.encryption. Anyone with read access to the bucket can
+                    read the data.
                   type: boolean
                 allowUnencryptedSource:
                   description: Connects to a source outside Kubernetes without TLS, and so without verifying it.

@@ -28,7 +28,8 @@ const login: Protection<Asked> = {
   waiver: {
     field: 'allowUnauthenticated',
     value: true,
-    description: 'Clients need no login: whoever reaches the client port can read and delete all data.',
+    description:
+      'Disables authentication. Any client that can reach the client port can read and delete all data.',
   },
   isOn: ({ password }) => password !== undefined,
   defaultValue: unlessAdopted({}),
@@ -41,7 +42,8 @@ const encryption: Protection<Asked> = {
   waiver: {
     field: 'allowUnencrypted',
     value: true,
-    description: 'Members and clients use no TLS: whoever sees the traffic can read the data.',
+    description:
+      'Disables TLS for members and clients. Anyone who can capture the traffic can read the data.',
   },
   isOn: ({ tls }) => tls !== undefined,
   defaultValue: unlessAdopted({}),
@@ -112,7 +114,7 @@ const encryptedBackups: Protection<Asked> = {
     field: 'allowUnencryptedBackups',
     value: true,
     description:
-      'Backups go to the bucket without backup.encryption: whoever reads the bucket reads the data.',
+      'Allows backups to a bucket without backup.encryption. Anyone with read access to the bucket can read the data.',
   },
   isOn: ({ backup }) => backup?.encryption !== undefined,
   // A generated key would be lost with the cluster.

@@ -1418,13 +1418,14 @@ spec:
                   required:
                     - windows
                 allowUnencrypted:
-                  description: "Members and clients use no TLS: whoever sees the traffic can read the data."
+                  description: Disables TLS for members and clients. Anyone who can capture the traffic can read the data.
                   type: boolean
                 allowOpenPorts:
                   description: "Quorate creates no NetworkPolicy: any pod reaches the peer and admin ports."
                   type: boolean
                 allowUnencryptedBackups:
-                  description: "Backups go to the bucket without backup.encryption: whoever reads the bucket reads the data."
+                  description: Allows backups to a bucket without backup.encryption. Anyone with read access to the bucket can
+                    read the data.
                   type: boolean
                 allowUnencryptedSource:
                   description: Connects to a source outside Kubernetes without TLS, and so without verifying it.

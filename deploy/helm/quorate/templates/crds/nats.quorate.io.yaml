@@ -805,10 +805,10 @@ spec:
                   required:
                     - windows
                 allowUnauthenticated:
-                  description: "Clients need no login: whoever reaches the client port can read and delete all data."
+                  description: Disables authentication. Any client that can reach the client port can read and delete all data.
                   type: boolean
                 allowUnencrypted:
-                  description: "Members and clients use no TLS: whoever sees the traffic can read the data."
+                  description: Disables TLS for members and clients. Anyone who can capture the traffic can read the data.
                   type: boolean
                 allowWriteLoss:
                   description: A write is acknowledged before it is synced on more than one member. A power loss or a lost
@@ -818,7 +818,8 @@ spec:
                   description: "Quorate creates no NetworkPolicy: any pod reaches the peer and admin ports."
                   type: boolean
                 allowUnencryptedBackups:
-                  description: "Backups go to the bucket without backup.encryption: whoever reads the bucket reads the data."
+                  description: Allows backups to a bucket without backup.encryption. Anyone with read access to the bucket can
+                    read the data.
                   type: boolean
                 allowUnencryptedSource:
                   description: Connects to a source outside Kubernetes without TLS, and so without verifying it.
