@@ -1,6 +1,6 @@
 import { mergePatch, patchBetween } from '../../kube/merge-patch.ts';
 import { type ClusterBackup, isArchivedByDefault } from '../../members/spec/backup.ts';
-import { applies } from '../../members/spec/protections.ts';
+import { applies, hasWaiver } from '../../members/spec/protections.ts';
 import type { Planner } from '../../reconciler/decide.ts';
 import type { Protection } from '../../reconciler/protection.ts';
 import { onlyAt } from '../preset/fields.ts';
@@ -26,7 +26,7 @@ interface Spec {
 
 function lackOf(protection: Protection, spec: Spec): Risk {
   const { risk: name, field, waiver, isFixed } = protection;
-  const isWaiver = Object(spec)[waiver.field] === waiver.value;
+  const isWaiver = hasWaiver(protection, spec);
   const risk = { name, field: `spec.${isWaiver ? waiver.field : field}` };
   if (isFixed) return { ...risk, advice: 'restore a backup into a new cluster that has them' };
   const value = protection.defaultValue({ ...spec, source: undefined });

@@ -150,7 +150,7 @@ export const protections = {
   verifiedSource,
 };
 
-const hasWaiver = ({ waiver }: Protection, spec: object): boolean =>
+export const hasWaiver = ({ waiver }: Protection, spec: object): boolean =>
   (spec as Record<string, unknown>)[waiver.field] === waiver.value;
 
 export const isWaived = (protection: Protection, spec: object): boolean =>
