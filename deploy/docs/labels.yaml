@@ -14,7 +14,8 @@ Annotations that you set on a cluster:
   retry: Set it to any new value to retry work that Quorate has stopped running with the reason `WorkerCrashed`.
   undo-restore: Set it to the name of an unfinished in-place Restore to return to the old data. Quorate then removes the annotation.
   maintenance-until: Opens a maintenance window until the time in the value.
-  rotate-ca: Replaces the cluster's own CA while TLS stays on. With the value `now`, applications get no time to reload their Secrets. Quorate removes it when the rotation begins.
+  rotate: "`planned` or `now`. Replaces the cluster's passwords and its CA. With `now`, applications get no time to reload their Secrets. Quorate removes it when the rotation begins."
+  rotate-ca: The same as `quorate.io/rotate`, for the CA alone.
   restart-at: A time. Once it has passed, the pods that are older than that time are restarted one at a time. You need not remove the annotation afterwards.
   promote: "`planned`, `forced` or `after:POSITION`. Promotes a cluster that follows `spec.source`. Quorate removes it afterwards."
   demote: "`planned` or `discard`. Makes the cluster a standby of `spec.source`. Quorate removes it afterwards."
@@ -66,6 +67,8 @@ Internal annotations on resources:
   replace-with: The backup of a pending in-place restore.
   restored-from: The backup that the cluster starts from.
   source-result: How the last promotion or demotion ended.
+  rotated-at: On a Secret with a generated password, the last rotation of the cluster that it has followed.
+  rotation-result: How the last rotation ended, and which credentials it has not replaced.
   switchover-result: How the last requested switchover ended.
   upgrade: The uid of the Upgrade that set the version.
 Internal annotations on pods:

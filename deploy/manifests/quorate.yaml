@@ -1047,6 +1047,22 @@ spec:
                     seconds. With "never", a stalled or failed disk is only reported.
                   type: string
                   pattern: ^(never|[1-9][0-9]{0,5}[smhdw])$
+                rotation:
+                  description: The rotation of all passwords and of the CA, as "quorate rotate" does it.
+                  type: object
+                  properties:
+                    schedule:
+                      description: When to rotate, in cron format, e.g. "0 3 1 * *". The rotation begins in the next maintenance
+                        window.
+                      type: string
+                    timeZone:
+                      default: UTC
+                      description: The time zone of the schedule.
+                      type: string
+                    gracePeriod:
+                      description: How long applications have to reload their Secrets, after each of the first two stages. Defaults
+                        to tls.clientGracePeriod.
+                      x-kubernetes-int-or-string: true
                 maintenance:
                   description: Upgrades, restarts and rebalancing wait for these windows. Healing never waits.
                   type: object
@@ -2851,6 +2867,22 @@ spec:
                     seconds. With "never", a stalled or failed disk is only reported.
                   type: string
                   pattern: ^(never|[1-9][0-9]{0,5}[smhdw])$
+                rotation:
+                  description: The rotation of all passwords and of the CA, as "quorate rotate" does it.
+                  type: object
+                  properties:
+                    schedule:
+                      description: When to rotate, in cron format, e.g. "0 3 1 * *". The rotation begins in the next maintenance
+                        window.
+                      type: string
+                    timeZone:
+                      default: UTC
+                      description: The time zone of the schedule.
+                      type: string
+                    gracePeriod:
+                      description: How long applications have to reload their Secrets, after each of the first two stages. Defaults
+                        to tls.clientGracePeriod.
+                      x-kubernetes-int-or-string: true
                 maintenance:
                   description: Upgrades, restarts and rebalancing wait for these windows. Healing never waits.
                   type: object
@@ -4671,6 +4703,22 @@ spec:
                     seconds. With "never", a stalled or failed disk is only reported.
                   type: string
                   pattern: ^(never|[1-9][0-9]{0,5}[smhdw])$
+                rotation:
+                  description: The rotation of all passwords and of the CA, as "quorate rotate" does it.
+                  type: object
+                  properties:
+                    schedule:
+                      description: When to rotate, in cron format, e.g. "0 3 1 * *". The rotation begins in the next maintenance
+                        window.
+                      type: string
+                    timeZone:
+                      default: UTC
+                      description: The time zone of the schedule.
+                      type: string
+                    gracePeriod:
+                      description: How long applications have to reload their Secrets, after each of the first two stages. Defaults
+                        to tls.clientGracePeriod.
+                      x-kubernetes-int-or-string: true
                 maintenance:
                   description: Upgrades, restarts and rebalancing wait for these windows. Healing never waits.
                   type: object
@@ -6835,6 +6883,22 @@ spec:
                     seconds. With "never", a stalled or failed disk is only reported.
                   type: string
                   pattern: ^(never|[1-9][0-9]{0,5}[smhdw])$
+                rotation:
+                  description: The rotation of all passwords and of the CA, as "quorate rotate" does it.
+                  type: object
+                  properties:
+                    schedule:
+                      description: When to rotate, in cron format, e.g. "0 3 1 * *". The rotation begins in the next maintenance
+                        window.
+                      type: string
+                    timeZone:
+                      default: UTC
+                      description: The time zone of the schedule.
+                      type: string
+                    gracePeriod:
+                      description: How long applications have to reload their Secrets, after each of the first two stages. Defaults
+                        to tls.clientGracePeriod.
+                      x-kubernetes-int-or-string: true
                 maintenance:
                   description: Upgrades, restarts and rebalancing wait for these windows. Healing never waits.
                   type: object
@@ -8416,6 +8480,22 @@ spec:
                     seconds. With "never", a stalled or failed disk is only reported.
                   type: string
                   pattern: ^(never|[1-9][0-9]{0,5}[smhdw])$
+                rotation:
+                  description: The rotation of all passwords and of the CA, as "quorate rotate" does it.
+                  type: object
+                  properties:
+                    schedule:
+                      description: When to rotate, in cron format, e.g. "0 3 1 * *". The rotation begins in the next maintenance
+                        window.
+                      type: string
+                    timeZone:
+                      default: UTC
+                      description: The time zone of the schedule.
+                      type: string
+                    gracePeriod:
+                      description: How long applications have to reload their Secrets, after each of the first two stages. Defaults
+                        to tls.clientGracePeriod.
+                      x-kubernetes-int-or-string: true
                 maintenance:
                   description: Upgrades, restarts and rebalancing wait for these windows. Healing never waits.
                   type: object
@@ -10775,6 +10855,22 @@ spec:
                     seconds. With "never", a stalled or failed disk is only reported.
                   type: string
                   pattern: ^(never|[1-9][0-9]{0,5}[smhdw])$
+                rotation:
+                  description: The rotation of all passwords and of the CA, as "quorate rotate" does it.
+                  type: object
+                  properties:
+                    schedule:
+                      description: When to rotate, in cron format, e.g. "0 3 1 * *". The rotation begins in the next maintenance
+                        window.
+                      type: string
+                    timeZone:
+                      default: UTC
+                      description: The time zone of the schedule.
+                      type: string
+                    gracePeriod:
+                      description: How long applications have to reload their Secrets, after each of the first two stages. Defaults
+                        to tls.clientGracePeriod.
+                      x-kubernetes-int-or-string: true
                 maintenance:
                   description: Upgrades, restarts and rebalancing wait for these windows. Healing never waits.
                   type: object
@@ -12235,6 +12331,22 @@ spec:
                     seconds. With "never", a stalled or failed disk is only reported.
                   type: string
                   pattern: ^(never|[1-9][0-9]{0,5}[smhdw])$
+                rotation:
+                  description: The rotation of all passwords and of the CA, as "quorate rotate" does it.
+                  type: object
+                  properties:
+                    schedule:
+                      description: When to rotate, in cron format, e.g. "0 3 1 * *". The rotation begins in the next maintenance
+                        window.
+                      type: string
+                    timeZone:
+                      default: UTC
+                      description: The time zone of the schedule.
+                      type: string
+                    gracePeriod:
+                      description: How long applications have to reload their Secrets, after each of the first two stages. Defaults
+                        to tls.clientGracePeriod.
+                      x-kubernetes-int-or-string: true
                 maintenance:
                   description: Upgrades, restarts and rebalancing wait for these windows. Healing never waits.
                   type: object
@@ -14223,6 +14335,22 @@ spec:
                     seconds. With "never", a stalled or failed disk is only reported.
                   type: string
                   pattern: ^(never|[1-9][0-9]{0,5}[smhdw])$
+                rotation:
+                  description: The rotation of all passwords and of the CA, as "quorate rotate" does it.
+                  type: object
+                  properties:
+                    schedule:
+                      description: When to rotate, in cron format, e.g. "0 3 1 * *". The rotation begins in the next maintenance
+                        window.
+                      type: string
+                    timeZone:
+                      default: UTC
+                      description: The time zone of the schedule.
+                      type: string
+                    gracePeriod:
+                      description: How long applications have to reload their Secrets, after each of the first two stages. Defaults
+                        to tls.clientGracePeriod.
+                      x-kubernetes-int-or-string: true
                 maintenance:
                   description: Upgrades, restarts and rebalancing wait for these windows. Healing never waits.
                   type: object
@@ -15910,6 +16038,22 @@ spec:
                     seconds. With "never", a stalled or failed disk is only reported.
                   type: string
                   pattern: ^(never|[1-9][0-9]{0,5}[smhdw])$
+                rotation:
+                  description: The rotation of all passwords and of the CA, as "quorate rotate" does it.
+                  type: object
+                  properties:
+                    schedule:
+                      description: When to rotate, in cron format, e.g. "0 3 1 * *". The rotation begins in the next maintenance
+                        window.
+                      type: string
+                    timeZone:
+                      default: UTC
+                      description: The time zone of the schedule.
+                      type: string
+                    gracePeriod:
+                      description: How long applications have to reload their Secrets, after each of the first two stages. Defaults
+                        to tls.clientGracePeriod.
+                      x-kubernetes-int-or-string: true
                 maintenance:
                   description: Upgrades, restarts and rebalancing wait for these windows. Healing never waits.
                   type: object
@@ -18771,6 +18915,22 @@ spec:
                     seconds. With "never", a stalled or failed disk is only reported.
                   type: string
                   pattern: ^(never|[1-9][0-9]{0,5}[smhdw])$
+                rotation:
+                  description: The rotation of all passwords and of the CA, as "quorate rotate" does it.
+                  type: object
+                  properties:
+                    schedule:
+                      description: When to rotate, in cron format, e.g. "0 3 1 * *". The rotation begins in the next maintenance
+                        window.
+                      type: string
+                    timeZone:
+                      default: UTC
+                      description: The time zone of the schedule.
+                      type: string
+                    gracePeriod:
+                      description: How long applications have to reload their Secrets, after each of the first two stages. Defaults
+                        to tls.clientGracePeriod.
+                      x-kubernetes-int-or-string: true
                 maintenance:
                   description: Upgrades, restarts and rebalancing wait for these windows. Healing never waits.
                   type: object

@@ -6,6 +6,7 @@ import { invalidTimes, nextRestartMs } from './commands/restart.ts';
 import type { Feature } from './feature.ts';
 import { windowOf } from './maintenance/hold.ts';
 import { trialDueMs } from './rollout/trial.ts';
+import { rotationDueAtMs } from './rotation/schedule.ts';
 import { restoreFailedCondition } from './situations/restore-failed.ts';
 import { sourceFeature } from './source/feature.ts';
 import { versionSupported } from './spec/version-support.ts';
@@ -27,6 +28,7 @@ export const features = {
   storage: storageFeature,
   restart: { dueAtMs: nextRestartMs, causes: invalidTimes },
   maintenance: { dueAtMs: (world) => windowOf(world)?.untilMs },
+  rotation: { dueAtMs: rotationDueAtMs },
   rollout: { requeueAfterMs: trialDueMs },
   tenants: { causes: tenantCauses },
   adoption: { causes: adoptionCauses },

@@ -58,6 +58,10 @@ export interface Rules<Spec = any, MemberStatus = any, Start = any> {
   usesKernelKeepalive?: true;
   /** The spec field that makes clients authenticate, if that is optional. It enables the condition Open. */
   authField?: string;
+  /** A user can have two passwords, so the old one overlaps with the new one in a rotation. */
+  hasTwoPasswords?: true;
+  /** Members cannot accept two passwords from each other, so only their certificates keep strangers out during a rotation. */
+  membersPasswordNeedsCa?(template: Template): boolean;
   /** The spec field that admits clients without a login although there is a password, and whether a config text has it. */
   openedBy?: { field: string; isIn(config: string): boolean };
   /** Ordinal of the first member, which is named `<cluster>-<firstNumber>`. */

@@ -152,6 +152,8 @@ export interface IntegrityCheck {
 export interface BackupAccess {
   /** The cluster's password, if it has one. */
   password?: string | undefined;
+  /** The one that a member may have instead, around a rotation. */
+  otherPassword?: string | undefined;
   /** That of the binding Secret's user. */
   clientPassword?: string | undefined;
   /** Client TLS credentials, in PEM. A renewal changes them, so read them for each new connection. */

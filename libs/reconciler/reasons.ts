@@ -215,7 +215,7 @@ export const sharedReasons = {
     CertificateExpiring: 'A certificate in use expires soon or has expired.',
     CertificateInvalid:
       'The Secret in `spec.tls.secret` cannot be used. Members keep the previous certificate.',
-    CaRotating: "The cluster's own CA is being replaced, or a request for that is refused.",
+    Rotating: "The cluster's passwords or its CA are being replaced, or a request for that is refused.",
     CertificateMissing:
       "The certificate's Secret is missing or cannot be used, or it has not been issued with the names in the spec yet.",
     CertificateOverdue:

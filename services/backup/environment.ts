@@ -1,4 +1,5 @@
 import type { z } from 'zod';
+import { ownLoginIn } from '../../libs/members/auth/password.ts';
 import { type BackupJob, type BackupSource, folders, jobVariable } from '../../libs/members/backup/job.ts';
 import type { BackupAccess } from '../../libs/reconciler/backup.ts';
 import { openStore } from '../../libs/store/open.ts';
@@ -15,8 +16,7 @@ export function accessFor(
 ): BackupAccess {
   const passwords = entriesIn(mounted.password);
   return {
-    // Backups use the members' password, if there is one.
-    password: passwords['members'] ?? passwords['password'],
+    ...ownLoginIn(passwords),
     clientPassword: passwords['password'],
     tls: tls && mountedTls(mounted.tls, tls),
     signal,

@@ -57,7 +57,7 @@ async function serve(t: TestContext, host: string, password: string, backup?: Op
   ];
   return {
     access: { password, signal: t.signal },
-    open: () => openAsSuper(host, password, t.signal),
+    open: () => openAsSuper(host, { password }, t.signal),
     dump: () =>
       String(execFileSync('java', [...judge, host, password, '/app'], { maxBuffer: 1 << 26 })).match(
         /^\/app.*/gm,

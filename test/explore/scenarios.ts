@@ -131,6 +131,25 @@ export const scenarios: Record<string, Scenario> = {
     },
   ],
 
+  /** Every credential is replaced while clients write. The backup of before must still restore. */
+  rotation: (engine, mode) =>
+    engine.name === 'app'
+      ? []
+      : [
+          {
+            start: {
+              rotation: { gracePeriod: '10s' },
+              ...(engine.name === 'postgres' && { pooler: {} }),
+              ...(engine.name === 'etcd' && { password: {} }),
+            },
+            steps: [
+              ...[{ do: 'backup' }, settle, { do: 'rotate' }, settle],
+              ...when(!slowToRestore.includes(engine.name), restored(engine, mode)),
+              ...[{ do: 'backup' }, settle],
+            ],
+          },
+        ],
+
   /** For the variants of the nodes. Members name each other by address when one leaves. */
   'scale-in'(engine, mode) {
     const { start, steps, ...rest } = smoke(engine, mode);

@@ -12,14 +12,8 @@ import {
   splitByKey,
 } from '../../sdk/internal/engine.ts';
 import { quoted } from './client/cql.ts';
-import {
-  openSession,
-  type PagedSession,
-  type Session,
-  textOf,
-  textsOf,
-  type Value,
-} from './client/session.ts';
+import { openAsOwnUser } from './client/login.ts';
+import { type PagedSession, type Session, textOf, textsOf, type Value } from './client/session.ts';
 import { defaultSuperuser, ownUser } from './client/users.ts';
 import { ports } from './pod/start.ts';
 import { app, systemKeyspace } from './resource.ts';
@@ -168,11 +162,9 @@ const contentsAt = (session: PagedSession): Contents<Rows> => ({
 
 export const contentsDriver: ContentsDriver = {
   async open([name = ''], access: BackupAccess) {
-    const { tls, password = '', signal } = access;
+    const { tls, signal } = access;
     const { host, port } = await routeTo(access, name, ports.client);
     const trusted = tls && { authority: tls.authority, name };
-    return contentsAt(
-      await openSession(host, port, { signal, tls: trusted, user: { name: ownUser, password } }),
-    );
+    return contentsAt(await openAsOwnUser(host, port, access, { signal, tls: trusted }));
   },
 };

@@ -9,6 +9,7 @@ import {
   pvcFor,
   type Rules,
   readinessBy,
+  rotationVariables,
   startsListeningOn,
   type Template,
   withArchive,
@@ -123,6 +124,7 @@ function process({
     ],
     variables: [
       { name: 'KEY', valueFrom: key },
+      ...rotationVariables(cluster.name),
       { name: 'POD_IP', valueFrom: { fieldRef: { fieldPath: 'status.podIP' } } },
     ],
     dataFolder,

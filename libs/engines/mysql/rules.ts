@@ -7,6 +7,7 @@ import {
   passwordSecretName,
   type Rules,
   readinessBy,
+  rotationVariables,
   script,
   startsListeningOn,
   type Template,
@@ -97,6 +98,7 @@ export const mysqlRules: Rules<MysqlSpec, MysqlStatus> = {
         ? roles.primary
         : roles.replica
       : undefined,
+  hasTwoPasswords: true,
   takes: canApplyOnline,
   source: { program: 'mysqldump', settings: settingsOf },
   restoreLogin:
@@ -201,6 +203,7 @@ function process({ cluster, spec, number, template: { tls } }: NewMember<MysqlSp
       secret('NEXT_PASSWORD', 'next', true),
       secret('PREVIOUS_PASSWORD', 'previous', true),
       secret('MEMBERS_PASSWORD', 'members'),
+      ...rotationVariables(cluster.name),
       { name: 'MY_CNF', ...settings },
       { name: 'POD_IP', valueFrom: { fieldRef: { fieldPath: 'status.podIP' } } },
       ...(tls ? [{ name: 'TLS_OPTIONS', value: tlsOptions(tls).join('\n') }] : []),

@@ -7,6 +7,7 @@ import {
   passwordVariables,
   pvcFor,
   type Rules,
+  rotationVariables,
   script,
   versions,
 } from '../../sdk/plan.ts';
@@ -78,6 +79,7 @@ export const natsRules: Rules<NatsSpec, Answer<NatsMemberStatus>, Start> = {
   uid: 1000,
   sizesMemory: true,
   metrics,
+  membersPasswordNeedsCa: ({ password }) => password?.members === true,
   authField: 'spec.password',
   durability: {
     syncs: ({ madeWith }) => madeWith?.parts['spec.durability'] !== undefined,
@@ -139,6 +141,7 @@ export const natsRules: Rules<NatsSpec, Answer<NatsMemberStatus>, Start> = {
     ],
     variables: [
       ...passwordVariables(cluster.name, template),
+      ...rotationVariables(cluster.name),
       ...(template.settings?.['spec.durability'] ? [{ name: 'SYNC_INTERVAL', value: 'always' }] : []),
       ...(template.settings?.['spec.tls.allowPlaintext'] ? [{ name: 'ALLOWS_PLAINTEXT', value: 'yes' }] : []),
       ...(template.tls ? [{ name: 'TLS_FOLDER', value: tlsFolder }] : []),

@@ -69,6 +69,7 @@ export const redisRules: Rules<RedisSpec, RedisMemberStatus, undefined> = {
   lacksRoom: (report) => report.ok && report.value.lacksRoom === true && !report.value.diskError,
   restoreLogin:
     'restore the password of the user default; or restart the member with the password from its Secret: kubectl delete pod POD',
+  hasTwoPasswords: true,
   takes: (text, before) => {
     const [after, present] = [settingsOf(text), settingsOf(before)];
     const names = [...new Set([...after.keys(), ...present.keys()])];

@@ -94,7 +94,7 @@ async function* walk(
 }
 
 function contentsAt(name: string, access: BackupAccess): Contents<Subtrees> {
-  const { password, tls, signal } = access;
+  const { tls, signal } = access;
   let [session, usedMs]: [Session | undefined, number] = [undefined, 0];
   async function* znodesIn(range: Subtrees): AsyncGenerator<Znode> {
     // An idle session expires.
@@ -102,7 +102,7 @@ function contentsAt(name: string, access: BackupAccess): Contents<Subtrees> {
       session?.close();
       session = undefined;
       const { host, port } = await routeTo(access, name, ports.client);
-      session = await openAsSuper(host, password, signal, tls && { authority: tls.authority, name }, port);
+      session = await openAsSuper(host, access, signal, tls && { authority: tls.authority, name }, port);
     }
     try {
       yield* walk(session, range);

@@ -15,6 +15,7 @@ import { awaitingUser, isIdle, type Ruling } from '../precedence/runbook.ts';
 import type { WorkClass } from '../precedence/table.ts';
 import { podSpecFailed, podSpecProving, podSpecRefused, podSpecTried } from '../rollout/trial.ts';
 import { versionFailed } from '../rollout/version.ts';
+import { rotation } from '../rotation/plan.ts';
 import { settingsRefused, type Trial } from '../situations/config-rollback.ts';
 import { lastCopyHeld } from '../situations/pod-repair.ts';
 import { cutoverDue } from '../source/adoption-pause.ts';
@@ -22,7 +23,6 @@ import { replicationBroken, sourceCheck, sourceRequest } from '../source/plan.ts
 import { fencing } from '../storage/disk-faults/fence.ts';
 import { awaitingDisks } from '../storage/disk-faults/status.ts';
 import { volumeAwaited, volumeLost } from '../storage/extra-volumes/loss.ts';
-import { caRotation } from '../tls/ca-rotation.ts';
 import { type Choice, hasOwnSteps, type World } from '../world.ts';
 
 /**
@@ -104,7 +104,7 @@ export function arbitrate<Where extends World>({
     (isIdle(ofRunbook) ? undefined : ofRunbook) ??
     // 5. From here on, the runbook is idle.
     as('finish', copyCheck(world, ofRunbook)) ??
-    as('request', mayRun(world, 'request') && caRotation(world, ofRunbook)) ??
+    as('request', mayRun(world, 'request') && rotation(world, ofRunbook)) ??
     as('planned', podSpecProving(world, ofRunbook)) ??
     as('planned', mayRun(world, 'planned') && storageMove(world, ofRunbook, operation)) ??
     // 6. Reports.

@@ -4,11 +4,13 @@ import { describeError } from '../../errors/catalogue.ts';
 import { controllerOf, type KubeObject, resourceTypes } from '../../kube/object.ts';
 import type { Answer, ObserveContext } from '../../reconciler/contract.ts';
 import { sortedJson } from '../../reconciler/digest.ts';
+import type { OwnLogin } from '../client/either-password.ts';
 import type { Facts } from '../facts/facts.ts';
 import { isMadeFor } from '../objects/owned.ts';
 import { type Data, entriesOf } from '../objects/secret.ts';
 import type { Rules, Template } from '../rules.ts';
 import { parseRollout } from '../state/rollout.ts';
+import { hasMissed, rotationsIn } from './rotation-stamp.ts';
 
 /**
  * The cluster's password, for clients and between members. Members read it from the cluster's own Secret at start.
@@ -19,6 +21,12 @@ export const passwordSecretName = (cluster: string): string => `${cluster}-passw
 
 /** See password-copy.ts. */
 export const passwordCopyName = (cluster: string): string => `${passwordSecretName(cluster)}-copy`;
+
+/**
+ * The further keys of the members' password, in the order of a rotation (rotation/plan.ts). Members accept `next` and `previous`.
+ * They refuse `former`, which is kept for PVCs that a restore has set aside before the rotation.
+ */
+export const membersKeys = { next: 'members-next', previous: 'members-previous', former: 'members-former' };
 
 /** Prefix of the config line that holds the password version. */
 export const passwordLine = '# password ';
@@ -43,13 +51,17 @@ export interface PasswordFact {
   keptFor?: string[];
   /** The second password that members accept during a rotation. */
   other: 'next' | 'previous' | null;
+  /** The same for the members' own password. */
+  otherMembers?: 'next' | 'previous';
+  /** Identifies the members' password, once it has been rotated. */
+  membersVersion?: string;
   /** The spec names a source Secret. */
   isGiven?: true;
   /** An adopted database may have had none. */
   isEmpty?: true;
   /** Nothing shows that Quorate has made it, so it is never written. */
   isForeign?: true;
-  /** The source Secret has a different password. */
+  /** The source Secret has a different password, or a rotation asks for a new generated one. */
   isOutdated: boolean;
 }
 
@@ -59,7 +71,20 @@ export interface Passwords {
   other?: string;
   /** The password for members and Quorate, if it differs from the clients'. */
   members?: string;
+  /** See `OwnLogin.otherPassword`. */
+  otherMembers?: string;
 }
+
+/** Quorate's own login, from the entries of the password Secret. */
+export const ownLoginIn = (entries: Data): OwnLogin => ({
+  password: entries['members'] ?? entries['password'],
+  otherPassword: entries[membersKeys.next] ?? entries[membersKeys.previous] ?? entries[membersKeys.former],
+});
+
+export const ownLoginOf = (passwords: Passwords | undefined): OwnLogin => ({
+  password: passwords?.members ?? passwords?.password,
+  otherPassword: passwords?.otherMembers,
+});
 
 export const dataOf = (entries: Data): Data =>
   Object.fromEntries(
@@ -73,8 +98,20 @@ export const dataOf = (entries: Data): Data =>
 export function versionOf(secret: KubeObject | undefined): string {
   const { members, ...values } = entriesOf(secret);
   if (members === undefined) return secret?.metadata.resourceVersion ?? '';
-  return createHmac('sha256', members).update(sortedJson(values)).digest('hex').slice(0, 12);
+  return keyedDigest(members, sortedJson(values));
 }
+
+const keyedDigest = (key: string, text: string): string =>
+  createHmac('sha256', key).update(text).digest('hex').slice(0, 12);
+
+/** The container's variables with the second password that members accept during a rotation. At most one is set. */
+export const rotationVariables = (cluster: string): object[] =>
+  (['next', 'previous'] as const).map((which) => ({
+    name: `${which.toUpperCase()}_MEMBERS_PASSWORD`,
+    valueFrom: {
+      secretKeyRef: { name: passwordSecretName(cluster), key: membersKeys[which], optional: true },
+    },
+  }));
 
 /** The container's variables for members whose clients may need no password, see `withClientPassword`. */
 export const passwordVariables = (cluster: string, { password }: Template): object[] => [
@@ -111,7 +148,8 @@ export async function readPassword(
     // it.
     const controller = secret && controllerOf(secret);
     const isOwn = controller === undefined || controller.uid === resource?.metadata.uid;
-    const { password, next, previous, members } = entriesOf(isOwn ? secret : undefined);
+    const entries = entriesOf(isOwn ? secret : undefined);
+    const { password, next, previous, members } = entries;
     const isForeign = secret && members === undefined && !isMadeFor(secret, key, resource?.metadata.uid);
     const wanted =
       asked?.secret === undefined
@@ -129,16 +167,25 @@ export async function readPassword(
       };
     const isCopyDue =
       !isForeign && (!copy || (isOwnCopy && !isDeepStrictEqual(copy['data'], secret['data'])));
+    const { rotation, rotated } = rotationsIn(resource);
+    const isGenerated =
+      asked !== undefined && asked.secret === undefined && asked.members !== 'only' && !isForeign;
+    const isRotationDue =
+      isGenerated && rotation?.replaces.includes('passwords') && hasMissed(secret, rotated);
+    const otherMembers = (['next', 'previous'] as const).find((which) => membersKeys[which] in entries);
+    const wasRotated = membersKeys.previous in entries || membersKeys.former in entries;
     const fact: PasswordFact = {
       version: versionOf(secret),
       ...(members !== undefined && {
         keptFor: owners.filter(({ controller: isResource }) => !isResource).map(({ uid }) => uid),
       }),
       other: next !== undefined ? 'next' : previous !== undefined ? 'previous' : null,
+      ...(otherMembers && { otherMembers }),
+      ...(wasRotated && members !== undefined && { membersVersion: keyedDigest(members, 'members') }),
       ...(asked?.secret !== undefined && { isGiven: true }),
       ...(password === '' && { isEmpty: true }),
       ...(isForeign && { isForeign }),
-      isOutdated: wanted !== undefined && wanted !== password,
+      isOutdated: (wanted !== undefined && wanted !== password) || isRotationDue === true,
     };
     return {
       fact: { ok: true, value: fact },
@@ -155,5 +202,11 @@ export async function readPassword(
 function passwordsIn(secret: KubeObject): Passwords {
   const { password = '', next, previous, members } = entriesOf(secret);
   const other = next ?? previous;
-  return { password, ...(other !== undefined && { other }), ...(members !== undefined && { members }) };
+  const { otherPassword: otherMembers } = ownLoginIn(entriesOf(secret));
+  return {
+    password,
+    ...(other !== undefined && { other }),
+    ...(members !== undefined && { members }),
+    ...(otherMembers !== undefined && { otherMembers }),
+  };
 }

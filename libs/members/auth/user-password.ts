@@ -45,6 +45,16 @@ export const keyOf = ({ secretKey = 'password' }: PasswordSource): string => sec
 /** Stands for an external password in its version. It is never set, tried or published. */
 const unknownPassword = '(external)';
 
+export interface Login {
+  password: string;
+  /** The one that applications may still use. */
+  previous?: string;
+}
+
+/** The text whose version the database stores. */
+export const textOf = ({ password, previous }: Login): string =>
+  previous === undefined ? password : `${password} ${previous}`;
+
 export async function readPasswordFrom(
   { kube, signal }: Pick<ObserveContext, 'kube' | 'signal'>,
   namespace: string,

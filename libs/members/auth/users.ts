@@ -14,12 +14,12 @@ import {
 import type { Cause } from '../feature.ts';
 import { hasPrefix } from '../spec/tenants.ts';
 import type { World } from '../world.ts';
-import { isGenerated, passwordSourceOf } from './generated-password.ts';
+import { isGenerated, readListedLogin } from './generated-password.ts';
 import type { InitSqlSource } from './init-sql-sources.ts';
 import { tenancyChange } from './revocation.ts';
 import { userBindingCauses, userBindingName } from './user-bindings.ts';
 import { type UserOptions, withRolesThat } from './user-options.ts';
-import { keyOf, passwordSource, readPasswordFrom, rotation } from './user-password.ts';
+import { keyOf, type Login, passwordSource, rotation, textOf } from './user-password.ts';
 
 /**
  * Additional users and their databases: the schemas of `spec.users` and `spec.databases`, and the changes that make the server match
@@ -204,25 +204,19 @@ export const noAccess: AccessFact = { users: {}, databases: {} };
 export const passwordVersion = (password: string, secret: string): string =>
   createHmac('sha256', secret).update(password).digest('hex').slice(0, 12);
 
-/** Returns the passwords by the name of their user. */
-export async function readUserPasswords(
+/** Returns the logins by the name of their user. */
+export async function readUserLogins(
   context: ObserveContext,
   asked: User[],
-): Promise<Map<string, string | undefined>> {
-  const { namespace, name: cluster } = context.key;
-  const read = asked.map(
-    async (user) =>
-      [user.name, await readPasswordFrom(context, namespace, passwordSourceOf(cluster, user))] as const,
+): Promise<Map<string, Login | undefined>> {
+  return new Map(
+    await Promise.all(asked.map(async (user) => [user.name, await readListedLogin(context, user)] as const)),
   );
-  return new Map(await Promise.all(read));
 }
 
-export const usersFact = (passwords: Map<string, string | undefined>, secret: string): UsersFact =>
+export const usersFact = (logins: Map<string, Login | undefined>, secret: string): UsersFact =>
   Object.fromEntries(
-    [...passwords].map(([name, password]) => [
-      name,
-      password === undefined ? null : passwordVersion(password, secret),
-    ]),
+    [...logins].map(([name, login]) => [name, login ? passwordVersion(textOf(login), secret) : null]),
   );
 
 /** The changes to apply, in this order. */

@@ -109,6 +109,7 @@ export const timedClient = <Client extends Connection<unknown>>(
   connect: ConnectWith<MemberOptions, Client>,
   login = ({ passwords, tls }: Credentials): Partial<MemberOptions> => ({
     password: passwords?.members,
+    otherPassword: passwords?.otherMembers,
     tls,
   }),
 ): MemberClient<ConnectWith<MemberOptions, Client>, Answer<ValueOf<Client>>> => ({

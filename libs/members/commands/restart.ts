@@ -9,6 +9,10 @@ export function isRestartDue({ resource, nowMs }: World, { createdAtMs }: PodFac
   return atMs !== undefined && atMs <= nowMs && createdAtMs !== undefined && createdAtMs < atMs;
 }
 
+/** The pod is older than the present stage of a rotation, see rotation/plan.ts. */
+export const isRestartDueForRotation = ({ notes }: World, { createdAtMs }: PodFact): boolean =>
+  createdAtMs !== undefined && createdAtMs < (notes?.rotation?.sinceMs ?? 0);
+
 /** The time of a restart that is yet to start. */
 export function nextRestartMs({ resource, nowMs }: World): number | undefined {
   const atMs = resource.commands?.restartAtMs;

@@ -95,7 +95,7 @@ function targetOf(world: World, { subject = '' }: Step, effect: Effect): string 
 const rotationsOf = ({ facts: { password, certificates }, notes }: World): string[] =>
   [
     password?.ok && password.value?.version,
-    notes?.caRotation?.sinceMs,
+    notes?.rotation?.sinceMs,
     ...Object.values(certificates?.ok ? certificates.value.found : {}).map((each) => each?.own.fromMs),
   ]
     .flatMap((each) => (each ? String(each) : []))

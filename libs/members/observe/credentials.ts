@@ -1,6 +1,7 @@
 import type { ObserveContext } from '../../reconciler/contract.ts';
 import { observeInitSqlSources } from '../auth/init-sql-sources.ts';
 import { type Passwords, readPassword } from '../auth/password.ts';
+import type { OwnLogin } from '../client/either-password.ts';
 import type { RefusedUsers } from '../drift/watch.ts';
 import type { Facts } from '../facts/facts.ts';
 import { withMonitoring } from '../monitoring/source.ts';
@@ -31,11 +32,9 @@ export interface TrustedName {
 }
 
 /** The timeout and credentials for connecting to a member. */
-export interface MemberOptions {
+export interface MemberOptions extends OwnLogin {
   timeoutMs: number;
   signal: AbortSignal;
-  /** The members' password. */
-  password?: string | undefined;
   tls?: TrustedName | undefined;
 }
 

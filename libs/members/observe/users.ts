@@ -2,16 +2,17 @@ import { formatKey } from '../../kube/key.ts';
 import type { ObserveContext } from '../../reconciler/contract.ts';
 import { type Address, bindingEntries } from '../auth/binding.ts';
 import type { Passwords } from '../auth/password.ts';
+import { rotationsIn } from '../auth/rotation-stamp.ts';
 import { addressOfUser, readUserBindings } from '../auth/user-bindings.ts';
-import { givenPasswordOf } from '../auth/user-password.ts';
-import { passwordVersion, readUserPasswords, usersFact } from '../auth/users.ts';
+import { givenPasswordOf, textOf } from '../auth/user-password.ts';
+import { passwordVersion, readUserLogins, usersFact } from '../auth/users.ts';
 import { RecentlyUsed } from '../client/expiring.ts';
 import { answer } from '../facts/answer.ts';
 import type { Facts } from '../facts/facts.ts';
 import { type TenantUser, tenantsIn, withTenants } from '../facts/tenants.ts';
 import type { Rules, Template } from '../rules.ts';
 import { bindingSecretOf } from '../tenants/access.ts';
-import { readSecrets, textOf } from '../tenants/secrets.ts';
+import { readSecrets } from '../tenants/secrets.ts';
 import { clientPairOf } from '../tls/client-certificate.ts';
 
 /** Keys the versions of the users' passwords. */
@@ -55,6 +56,7 @@ async function readResources(
     ...nextUsers(context, waiting, ' waiting'),
     ...nextUsers(context, claims, ' all'),
   ]);
+  const { rotated } = rotationsIn(context.resource);
   const read = [...some].map(async ({ claim: { origin }, user, rotation }) => {
     function entriesFor(password: string, preferred: string | undefined): Promise<Record<string, string>> {
       const address = addressOfUser(rules, context.key, template, user, preferred);
@@ -65,7 +67,7 @@ async function readResources(
         authority,
       )(address, password, bindingSecretOf(origin.name));
     }
-    const asked = { origin, rotation, from: givenPasswordOf(user) };
+    const asked = { origin, rotation, rotated, from: givenPasswordOf(user) };
     return [user.name, await answer(() => readSecrets(context, asked, entriesFor))] as const;
   });
   return new Map(await Promise.all(read));
@@ -99,12 +101,14 @@ export async function observeUsers(
   );
   const read = await answer(async () => {
     const some = nextUsers(context, users ?? []);
-    const passwords = await readUserPasswords(context, some);
-    const all = new Map([...passwords, [template.user ?? '', own.password]]);
-    const logins = some.flatMap(({ name }) => {
-      const password = passwords.get(name);
-      return password === undefined ? [] : { name, password };
-    });
+    const passwords = await readUserLogins(context, some);
+    const logins = [...passwords].flatMap(([name, login]) =>
+      login ? { name, password: login.password } : [],
+    );
+    const all = new Map([
+      ...logins.map(({ name, password }) => [name, password] as const),
+      [template.user ?? '', own.password],
+    ]);
     return {
       refused: new Set(await refusedOf([...logins, ...generated].filter(({ name }) => !external.has(name)))),
       versions: {

@@ -1,4 +1,4 @@
-import { isRestartDue } from '../commands/restart.ts';
+import { isRestartDue, isRestartDueForRotation } from '../commands/restart.ts';
 import type { PodFact, PvcFact } from '../facts/facts.ts';
 import { templateOf } from '../member-template.ts';
 import { isAddressAwaited } from '../network/external-services.ts';
@@ -6,7 +6,6 @@ import { isAsAsked, partsAsked, pvcMadeFor, pvcSizeOf } from '../objects/made-wi
 import type { Template } from '../rules.ts';
 import { amountOf } from '../spec/quantity.ts';
 import { commandAnnotations } from '../state/commands.ts';
-import { isRestartDueForCa } from '../tls/certificates.ts';
 import { pvcOfPod, type World } from '../world.ts';
 
 /**
@@ -23,7 +22,7 @@ export function differingFields(world: World, pod: PodFact): string[] {
   const { paths } = template;
   const found: string[] = [];
   if (isRestartDue(world, pod)) found.push(commandAnnotations.restartAt);
-  if (isRestartDueForCa(world, pod)) found.push(commandAnnotations.rotateCa);
+  if (isRestartDueForRotation(world, pod)) found.push(commandAnnotations.rotate);
   if (pod.image !== template.imageOf(pod.version)) found.push(paths.image);
   const { config } = template;
   if (config && pod.config !== config.text) found.push(config.path);

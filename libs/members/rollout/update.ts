@@ -1,7 +1,7 @@
 import type { Blocked, Step } from '../../reconciler/contract.ts';
 import { passwordLineIn } from '../auth/password.ts';
 import { mountsBackup } from '../backup/mounted.ts';
-import { isRestartDue } from '../commands/restart.ts';
+import { isRestartDue, isRestartDueForRotation } from '../commands/restart.ts';
 import { isKept, type PodFact } from '../facts/facts.ts';
 import { leads } from '../facts/nodes.ts';
 import { servesIn } from '../health/serving.ts';
@@ -19,7 +19,7 @@ import type { ResizePod } from '../steps/actions/resize.ts';
 import type { SharedActions } from '../steps/actions/table.ts';
 import { type Evidence, sharedStep } from '../steps/builder.ts';
 import { deletePod } from '../steps/plan.ts';
-import { isCertificateUrgent, isRestartDueForCa } from '../tls/certificates.ts';
+import { isCertificateUrgent } from '../tls/certificates.ts';
 import { type Decided, pvcOfPod, type Situation, type World } from '../world.ts';
 import { canReloadConfig, hasExited, reloadableConfig } from './config-reload.ts';
 import { differingFields, shownField } from './differences.ts';
@@ -99,7 +99,7 @@ function classOf(world: World, pod: PodFact, { by, version }: PodUpdate): WorkCl
   if (needsConfigForWrites(world, pod)) return 'repair';
   const isUpgrading = !isSameRelease(pod.version, version) && world.runningVersion === undefined;
   if (isUpgrading || mountsBackup(world, pod)) return 'finish';
-  if (isRestartDue(world, pod) || isRestartDueForCa(world, pod)) return 'request';
+  if (isRestartDue(world, pod) || isRestartDueForRotation(world, pod)) return 'request';
   return by === 'resources' || hasOtherPassword(world, pod) ? 'change' : 'planned';
 }
 

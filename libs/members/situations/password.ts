@@ -11,8 +11,8 @@ import type { Decided, Situation, World } from '../world.ts';
 /**
  * Creates and rotates a cluster's password, which is in the Secret `<cluster>-password`. Pure.
  *
- * The password is created before the first member. A rotation begins when the Secret that the spec names has another password
- * (`isOutdated`), and takes three stages, so that no client is locked out:
+ * The password is created before the first member. A rotation begins when the Secret that the spec names has another password,
+ * or rotation/plan.ts asks for a new one (`isOutdated`). It takes three stages, so that no client is locked out:
  *
  * 1. The new password is added as `next`. Members accept both.
  * 2. It becomes the current one, and the old one is kept as `previous`.
@@ -30,7 +30,7 @@ import type { Decided, Situation, World } from '../world.ts';
 const factOf = ({ facts }: World) => (facts.password?.ok ? facts.password.value : undefined);
 
 function stepOf(
-  { rules, cluster, template }: World,
+  { rules, cluster, template, notes }: World,
   step: 'createPassword' | 'changePassword',
   why: string,
   more: Partial<SetPassword> = {},
@@ -41,6 +41,7 @@ function stepOf(
     from: template.password?.secret ?? null,
     ...(template.password?.secretKey !== undefined && { secretKey: template.password.secretKey }),
     ...(template.password?.members === true && { hasMembers: true }),
+    ...(notes?.rotated && { rotatedAtMs: notes.rotated.atMs }),
     ...more,
   };
   return sharedStep(step, { subject: name, why: `Secret ${name}: ${why}`, args });
@@ -146,6 +147,13 @@ const stages = {
   first: 'rotating the password: members accept both for now',
 };
 
+/** In a planned rotation of all credentials, the old password lasts until the last stage. */
+const keepsPrevious = ({ rules, notes }: World): boolean =>
+  rules.hasTwoPasswords === true &&
+  notes?.rotation?.replaces.includes('passwords') === true &&
+  !notes.rotation.isImmediate &&
+  notes.rotation.stage !== 'Dropping';
+
 /** Advances a rotation by one stage, once all pods have the config of the previous stage. */
 export const passwordChanging: Situation = {
   reason: 'PasswordChanging',
@@ -153,6 +161,7 @@ export const passwordChanging: Situation = {
     const fact = factOf(world);
     const { config } = world.template;
     if (!fact || (fact.other === null && !fact.isOutdated)) return undefined;
+    if (fact.other === 'previous' && !fact.isOutdated && keepsPrevious(world)) return undefined;
     if (fact.isForeign) return foreign(world);
     // Outside the maintenance window only the password line is compared, because other settings may wait for the window.
     const comparedPart = (text: string | undefined) => (world.isHeld ? passwordLineIn(text) : text);

@@ -6,6 +6,7 @@ import { replaceAfter } from './fields.ts';
 import { maintenance } from './maintenance.ts';
 import { monitoring } from './monitoring.ts';
 import { passedOn } from './pod.ts';
+import { rotation } from './rotation.ts';
 
 /** The spec fields that every kind of cluster has. The shared part implements them, so no engine mentions them. */
 const sharedFields = {
@@ -64,6 +65,7 @@ const sharedFields = {
     'How long a disk may complete no write before its member is fenced, e.g. "1m". Defaults to 12 seconds. With ' +
       '"never", a stalled or failed disk is only reported.',
   ),
+  rotation,
   maintenance: maintenance
     .optional()
     .describe('Upgrades, restarts and rebalancing wait for these windows. Healing never waits.'),

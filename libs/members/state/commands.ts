@@ -14,7 +14,9 @@ export const commandAnnotations = {
   demote: 'quorate.io/demote',
   /** The value that `Blocked` names. It allows one more cutover of a major upgrade. */
   retryCutover: 'quorate.io/retry-cutover',
-  /** `planned` or `now`. Quorate removes it when the rotation of the CA begins. */
+  /** `planned` or `now`. Quorate removes it when the rotation of all credentials begins. */
+  rotate: 'quorate.io/rotate',
+  /** The same for the CA alone. */
   rotateCa: 'quorate.io/rotate-ca',
 } as const;
 
@@ -24,11 +26,15 @@ export const sourceResultAnnotation = 'quorate.io/source-result';
 /** Quorate writes how the last requested switchover ended. */
 export const switchoverResultAnnotation = 'quorate.io/switchover-result';
 
+/** Quorate writes how the last rotation ended. */
+export const rotationResultAnnotation = 'quorate.io/rotation-result';
+
 export interface Commands {
   switchoverTo?: string;
   promote?: string;
   demote?: string;
   retryCutover?: string;
+  rotate?: string;
   rotateCa?: string;
   restartAtMs?: number;
   maintenanceUntilMs?: number;
@@ -40,7 +46,7 @@ const time = z.iso.datetime({ offset: true });
 
 /** `undefined` if there is none. */
 export function commandsIn(annotations: Record<string, string> = {}): Commands | undefined {
-  const { switchoverTo, restartAt, maintenanceUntil, promote, demote, retryCutover, rotateCa } =
+  const { switchoverTo, restartAt, maintenanceUntil, promote, demote, retryCutover, rotate, rotateCa } =
     commandAnnotations;
   // A pod's creation time has whole seconds.
   const msOf = (name: string): number | undefined =>
@@ -57,6 +63,7 @@ export function commandsIn(annotations: Record<string, string> = {}): Commands |
     ...(annotations[promote] && { promote: annotations[promote].slice(0, 4096) }),
     ...(annotations[demote] && { demote: annotations[demote].slice(0, 16) }),
     ...(annotations[retryCutover] && { retryCutover: annotations[retryCutover].slice(0, 300) }),
+    ...(annotations[rotate] && { rotate: annotations[rotate].slice(0, 16) }),
     ...(annotations[rotateCa] && { rotateCa: annotations[rotateCa].slice(0, 16) }),
     ...(restartAtMs !== undefined && { restartAtMs }),
     ...(maintenanceUntilMs !== undefined && { maintenanceUntilMs }),

@@ -1,7 +1,8 @@
 import { z } from 'zod';
 import { sortedJson } from '../../reconciler/digest.ts';
+import { lastRotation, rotationState } from './rotation.ts';
 import { sourceState } from './source.ts';
-import { caRotationState, certificateFiles } from './tls.ts';
+import { certificateFiles } from './tls.ts';
 
 /**
  * Persisted operator state, which must survive the deletion of every pod, PVC and Service. It is an annotation of the
@@ -71,7 +72,10 @@ const stateSchema = z.object({
   upgradingFrom: z.string().optional(),
   /** Members may list each other under TLS addresses, with this certificate. */
   tls: certificateFiles.optional(),
-  caRotation: caRotationState.optional(),
+  rotation: rotationState.optional(),
+  rotated: lastRotation.optional(),
+  /** See rotation/schedule.ts. */
+  rotationScheduleFromMs: z.number().optional(),
   /** The voters' names, for databases that cannot report them without quorum. */
   voters: z.array(z.string()).optional(),
   /** The primary that Quorate chose, for databases without elections. */

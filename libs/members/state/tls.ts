@@ -28,23 +28,6 @@ export const memberTls = z.object({
 
 export type MemberTls = z.infer<typeof memberTls>;
 
-const caStage = z.enum(['Trusting', 'Reissuing', 'Dropping']);
-
-export type CaStage = z.infer<typeof caStage>;
-
-/** A request for a new CA, and its progress. `{}` is a new request. See tls/ca-rotation.ts. */
-export const caRotationState = z.object({
-  /** Applications get no time to reload their Secrets. */
-  isImmediate: z.literal(true).optional(),
-  stage: caStage.optional(),
-  /** When the members' Secret got that stage. Older pods restart. */
-  sinceMs: z.number().optional(),
-  /** When all members had it. */
-  loadedAtMs: z.number().optional(),
-});
-
-export type CaRotation = z.infer<typeof caRotationState>;
-
 /** On a pod, as JSON. */
 export const tlsAnnotation = 'quorate.io/tls';
 

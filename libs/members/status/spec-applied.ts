@@ -97,14 +97,14 @@ function accessUnapplied(world: World): Pick<Condition, 'reason' | 'message'> | 
     const message = `${rules.authField} was removed, but a password cannot be disabled, and is still required. Put the field back`;
     return { reason: 'PasswordKept', message };
   }
+  if (world.notes?.rotation)
+    return { reason: 'Rotating', message: 'the new credentials have not replaced the old ones yet' };
   const password = world.facts.password?.ok ? world.facts.password.value : undefined;
   if (password?.isOutdated || password?.other)
     return { reason: 'PasswordChanging', message: 'the new password has not replaced the old one yet' };
   // See `withClientPassword`: the members ask clients for the password only once its Secret has it.
   if (template.password?.members === 'only' && rules.template(spec).password?.members === true)
     return { reason: 'PasswordChanging', message: 'the members do not ask clients for the password yet' };
-  if (world.notes?.caRotation)
-    return { reason: 'CaRotating', message: 'the new CA has not replaced the old one yet' };
   // An engine that migrates to TLS in stages sets the key `issuesFor`, even if to `undefined`. Any other may stay in any TLS mode.
   if (pods.length === 0 || !('issuesFor' in template)) return undefined;
   const message = spec.tls && !template.tls ? 'the members do not use TLS yet' : clientGraceOf(world);

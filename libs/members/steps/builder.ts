@@ -129,6 +129,11 @@ export const sharedStep = declareSteps<SharedActions & ExpectedActions>()({
     disrupts: 'never',
     does: "Begins a stage of a CA rotation in the Secrets of the CA and of the members' certificate.",
   },
+  rotatePasswords: {
+    effect: 'none',
+    disrupts: 'never',
+    does: "Begins a stage of a rotation in the Secrets of the members' password and of the users' generated passwords.",
+  },
   copyCertificate: {
     effect: 'none',
     disrupts: 'never',

@@ -64,7 +64,7 @@ function progressOf(
   { claim, user, denied, rotation, keepPreviousMs, secrets, forbidden }: TenantUser,
   database: { outdated: Set<string>; has(name: string): boolean } | undefined,
 ): Progress {
-  const { rules, cluster, template, pods, nowMs } = world;
+  const { rules, cluster, template, pods, notes, nowMs } = world;
   const { origin } = claim;
   const subject = `${origin.namespace}/${origin.name}`;
   const common = { subject, independent: true } as const;
@@ -87,7 +87,13 @@ function progressOf(
     const why = `User ${subject}: generating a password`;
     return {
       verdict: applying,
-      steps: [sharedStep('generateUserPassword', { ...common, why, args: { ...target, rotation } })],
+      steps: [
+        sharedStep('generateUserPassword', {
+          ...common,
+          why,
+          args: { ...target, rotation, ...(notes?.rotated && { rotated: notes.rotated }) },
+        }),
+      ],
     };
   }
   if (!database) return { verdict: unknown(claim) };

@@ -11,10 +11,12 @@ import {
 import type { ActContext, ObserveContext, StepAction, StepOutcome } from '../../reconciler/contract.ts';
 import { type Address, bindingEntries, changedAtAnnotation } from '../auth/binding.ts';
 import { dataOf } from '../auth/password.ts';
-import { type PasswordSource, readPasswordFrom } from '../auth/user-password.ts';
+import { hasMissed, stampFor } from '../auth/rotation-stamp.ts';
+import { type Login, type PasswordSource, readPasswordFrom } from '../auth/user-password.ts';
 import type { Origin, SecretsFact } from '../facts/tenants.ts';
 import { entriesOf } from '../objects/secret.ts';
 import type { Rules } from '../rules.ts';
+import type { LastRotation } from '../state/rotation.ts';
 import type { CertificateFiles } from '../state/tls.ts';
 import { clientPairOf } from '../tls/client-certificate.ts';
 import { bindingSecretOf, passwordSecretOf } from './access.ts';
@@ -30,12 +32,6 @@ export const rotationAnnotation = 'quorate.io/rotation';
 
 /** On the binding: the first database that the User has owned. Resources that are applied again have another order. */
 const databaseAnnotation = 'quorate.io/database';
-
-export interface Login {
-  password: string;
-  /** The one that applications may still use. */
-  previous?: string;
-}
 
 type Reading = Pick<ObserveContext, 'kube' | 'signal'>;
 
@@ -71,14 +67,17 @@ export async function readLogin(
   return password ? { password } : undefined;
 }
 
-/** The text whose version the database stores. */
-export const textOf = ({ password, previous }: Login): string =>
-  previous === undefined ? password : `${password} ${previous}`;
+/** Whether the password was generated for the User's own rotation, and for the last one of its cluster. */
+const isFor = (
+  secret: KubeObject | undefined,
+  { rotation, rotated }: Omit<GeneratePassword, 'origin'>,
+): boolean =>
+  (secret?.metadata.annotations?.[rotationAnnotation] ?? '') === rotation && !hasMissed(secret, rotated);
 
 /** `entriesFor`: the binding's content for a password and a preferred database. */
 export async function readSecrets(
   context: Reading,
-  { origin, rotation, from }: { origin: Origin; rotation: string; from?: PasswordSource | undefined },
+  { origin, rotation, rotated, from }: GeneratePassword & { from?: PasswordSource | undefined },
   entriesFor: (password: string, database: string | undefined) => Promise<Record<string, string>>,
 ): Promise<{ fact: SecretsFact; login: Login | undefined }> {
   const [secret, binding] = await Promise.all([
@@ -88,8 +87,7 @@ export async function readSecrets(
   const login = from ? await readLogin(context, origin, from) : loginIn(origin, secret);
   const database = binding?.metadata.annotations?.[databaseAnnotation] ?? entriesOf(binding)['database'];
   const isOwned = (some: KubeObject | undefined) => some && controllerOf(some)?.uid === origin.uid;
-  const isFresh =
-    login && isOwned(secret) && (secret?.metadata.annotations?.[rotationAnnotation] ?? '') === rotation;
+  const isFresh = login && isOwned(secret) && isFor(secret, { rotation, rotated });
   const isBound =
     login &&
     isOwned(binding) &&
@@ -145,25 +143,27 @@ async function write(
 export interface GeneratePassword {
   origin: Origin;
   rotation: string;
+  rotated?: LastRotation | undefined;
 }
 
 /** The previous password is the one in the binding, so it survives a rotation that follows another at once. */
 export async function generateUserPassword(
-  { origin, rotation }: GeneratePassword,
+  { origin, rotation, rotated }: GeneratePassword,
   context: ActContext,
 ): Promise<StepOutcome> {
   const name = passwordSecretOf(origin.name);
   const present = await read(context, origin, name);
-  const isSameRotation = (present?.metadata.annotations?.[rotationAnnotation] ?? '') === rotation;
+  const isSameRotation = isFor(present, { rotation, rotated });
+  const endsAtOnce = rotated?.isImmediate && hasMissed(present, rotated);
   const { password: previous } =
     loginIn(origin, await read(context, origin, bindingSecretOf(origin.name))) ?? {};
   const login = (isSameRotation && loginIn(origin, present)) || {
     password: randomBytes(24).toString('hex'),
-    ...(previous !== undefined && { previous }),
+    ...(previous !== undefined && !endsAtOnce && { previous }),
   };
   return write(context, origin, present, {
     name,
-    annotations: { [rotationAnnotation]: rotation },
+    annotations: { [rotationAnnotation]: rotation, ...stampFor(rotated?.atMs) },
     entries: { ...login },
   });
 }

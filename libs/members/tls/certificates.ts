@@ -58,10 +58,6 @@ export function outdatedUntilMs(world: World, pod: PodFact): number | undefined 
   return fromMs < newest.fromMs ? fromMs + lifetimeMs : undefined;
 }
 
-/** The pod has started before the present stage of a CA rotation (ca-rotation.ts). */
-export const isRestartDueForCa = ({ notes }: World, { createdAtMs }: PodFact): boolean =>
-  createdAtMs !== undefined && createdAtMs < (notes?.caRotation?.sinceMs ?? 0);
-
 /** This close to expiry, a member's restart waits neither for a maintenance window nor for all members to be ready. */
 const urgentMs = 21 * 24 * 3_600_000;
 

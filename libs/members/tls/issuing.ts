@@ -78,7 +78,7 @@ function stepsOfOwnCa(
   const { secret } = ownCertificate(cluster.name);
   const args: IssueCertificate = {
     ...issueArgsOf(world),
-    ...(world.notes?.caRotation && { keepsOtherCas: true }),
+    ...(world.notes?.rotation?.replaces.includes('ca') && { keepsOtherCas: true }),
     // Whether the step may create a CA.
     mayBegin: !isCaTrusted,
     renewsAuthority: certificate !== undefined && isRenewalDue(certificate.authority, nowMs),

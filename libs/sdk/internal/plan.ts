@@ -15,6 +15,7 @@ export {
 export { roleCommands } from '../../members/advice.ts';
 export { ownersInitSql } from '../../members/auth/init-sql-sources.ts';
 export {
+  ownLoginIn,
   type Passwords,
   passwordSecretName,
   readPassword,

@@ -8,6 +8,7 @@ import {
   pause,
   restart,
   resume,
+  rotate,
   start,
   stop,
   switchover,
@@ -58,6 +59,18 @@ export function addDaily(program: Command): void {
     'restart the members one at a time',
     helpOf('The primary goes last. It does not wait for a maintenance window.', `restart ${example}`),
   ).action((key: string, _options, command: Command) => run(key, restart, command));
+  add(
+    'rotate',
+    "replace a cluster's passwords and its CA",
+    helpOf(
+      'The members restart three times, one at a time. Applications must reload their binding Secret.\nA password in a Secret of your own stays, and the result names it.',
+      `rotate ${example} --now`,
+    ),
+  )
+    .option('--now', 'revoke the old credentials without waiting for applications, as after a leak')
+    .action((key: string, options: { now?: true }, command: Command) =>
+      run(key, rotate(options.now === true), command),
+    );
   add(
     'stop',
     'delete all pods of a cluster, and keep its data',

@@ -6,7 +6,12 @@ import { replacementAnnotation } from '../../../libs/members/backup/origin.ts';
 import { switchoverDone } from '../../../libs/members/commands/switchover.ts';
 import { timeOf } from '../../../libs/members/facts/time.ts';
 import { obstacleTo, type Work } from '../../../libs/members/precedence/table.ts';
-import { commandAnnotations, switchoverResultAnnotation } from '../../../libs/members/state/commands.ts';
+import { rotationRefused } from '../../../libs/members/rotation/plan.ts';
+import {
+  commandAnnotations,
+  rotationResultAnnotation,
+  switchoverResultAnnotation,
+} from '../../../libs/members/state/commands.ts';
 import { counted } from '../../../libs/reconciler/counted.ts';
 import { didYouMean, namesOf } from '../remote/inputs.ts';
 
@@ -135,6 +140,22 @@ export const restart: Operation = {
     return isOver && isSettled(cluster) ? done(`Restarted ${counted(pods.length, 'member')}.`) : undefined;
   },
 };
+
+export const rotate = (isImmediate: boolean): Operation => ({
+  verb: 'Replace the credentials of',
+  edit(cluster) {
+    assertRuns(cluster, 'request');
+    const value = isImmediate ? 'now' : 'planned';
+    return { annotations: { [commandAnnotations.rotate]: value, [rotationResultAnnotation]: null } };
+  },
+  whyFutile: ({ steps }) => steps.find(({ why }) => why.startsWith(rotationRefused))?.why,
+  result({ resource }) {
+    const { [commandAnnotations.rotate]: asked, [rotationResultAnnotation]: result } =
+      resource.metadata.annotations ?? {};
+    if (asked !== undefined || result === undefined) return undefined;
+    return { isDone: !result.startsWith(rotationRefused), message: `${result}.` };
+  },
+});
 
 export const stop: Operation = {
   verb: 'Stop all members of',

@@ -1,7 +1,7 @@
 import { clusterFact } from '../../../libs/controllers/backup/observe.ts';
 import { QuorateError } from '../../../libs/errors/catalogue.ts';
 import { resourceTypes } from '../../../libs/kube/object.ts';
-import { passwordSecretName } from '../../../libs/members/auth/password.ts';
+import { ownLoginIn, passwordSecretName } from '../../../libs/members/auth/password.ts';
 import { statusOf } from '../../../libs/members/backup/job-pod.ts';
 import { entriesOf } from '../../../libs/members/objects/secret.ts';
 import { certificatesIn } from '../../../libs/members/tls/files.ts';
@@ -42,7 +42,7 @@ export async function reachMembers(cluster: NamedCluster, signal: AbortSignal): 
     ...{ name: `${namespace}/${name}`, hosts },
     unready: [...ips.keys()].filter((member) => !hosts.some((host) => host.startsWith(`${member}.`))),
     access: {
-      password: passwords['members'] ?? passwords['password'],
+      ...ownLoginIn(passwords),
       tls: tls && certificatesIn(files, tls),
       route,
       signal,

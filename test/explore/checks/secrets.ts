@@ -19,7 +19,7 @@ export function createSecretSearch(planted: string): SecretSearch {
   return {
     learn(secret) {
       for (const [key, value] of Object.entries(entriesOf(secret))) {
-        if (!/^(password|members|next|previous)$|\bkey$/.test(key)) continue;
+        if (!/^(password|members(-\w+)?|next|previous)$|\bkey$/.test(key)) continue;
         for (const mark of marksOf(value))
           if (!marks.has(mark)) marks.set(mark, `"${key}" of Secret ${secret.metadata.name}`);
       }

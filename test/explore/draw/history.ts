@@ -16,6 +16,13 @@ import { commandLines } from './commands.ts';
 import { type Edit, editsOf } from './edits.ts';
 import { companions, sidecar } from './values.ts';
 
+const certificateSteps: Step[] = [
+  { do: 'age-certificate' },
+  { do: 'rotate-ca' },
+  { do: 'rotate' },
+  { do: 'rotate', name: 'now' },
+];
+
 /** A history follows from its seed alone, and never from what the cluster did. */
 
 interface Drawing {
@@ -380,7 +387,7 @@ function drawOperation(drawing: Drawing): Step[] {
     [byHand.length > 0 && 4, () => [{ do: 'by-hand', name: random.pick(byHand), member: memberOf(random) }]],
     [3, () => [{ do: 'delete-secret', name: random.pick(secrets) }]],
     [hasOwnSecrets && 4, () => [{ do: 'renew-secret', name: random.pick(['own-tls', 'own-password']) }]],
-    [!('tls' in start) && 2, () => [{ do: drawing.seed % 2 ? 'rotate-ca' : 'age-certificate' }]],
+    [!('tls' in start) && 2, () => [certificateSteps[drawing.seed % certificateSteps.length] as Step]],
     [hasOwnSecrets && 1, () => [{ do: 'damage-certificate' }]],
     [hasOwnSecrets && 3, () => [{ do: 'expire-certificate' }]],
     ['pod' in start && 2, () => [{ do: 'fail-sidecars' }]],

@@ -14,6 +14,7 @@ import { upgradeNodePool } from './node-pool.ts';
 import type { Operation } from './operation.ts';
 import { plannedEdit } from './planned-edit.ts';
 import { resources } from './resources.ts';
+import { rotation } from './rotation.ts';
 import { secrets } from './secrets.ts';
 import { staging } from './staging.ts';
 import { strangers } from './strangers.ts';
@@ -32,6 +33,7 @@ export const operations: Record<string, Operation> = {
   ...listeners,
   ...contents,
   ...secrets,
+  ...rotation,
   ...resources,
   ...staging,
   ...teamOperations,

@@ -5,7 +5,7 @@ import type { Operation } from './operation.ts';
 
 /** The logins beside that of the binding Secret. A restore must give back each, with its password. */
 
-function withLogin(binding: Binding, { username = '', password = '' }: Binding): Binding {
+export function withLogin(binding: Binding, { username = '', password = '' }: Binding): Binding {
   const login = `${encodeURIComponent(username)}:${encodeURIComponent(password)}@`;
   const uri = binding['uri']?.replace(/(?<=:\/\/)[^@]*@/, () => login);
   return { ...binding, username, password, ...(uri && { uri }) };

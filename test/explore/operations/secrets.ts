@@ -6,9 +6,6 @@ import type { Operation } from './operation.ts';
 /** Long enough for the kubelet to update the mounted Secret, and for the members to load it. */
 const lastValidityMs = 80_000;
 
-/** Two rolling restarts, and two grace periods for clients. */
-const rotationMs = 20 * 60_000;
-
 export const secrets: Record<string, Operation> = {
   /** `own-…` is a Secret of the user. Any other name is the ending of one of Quorate's. */
   'delete-secret': {
@@ -66,21 +63,6 @@ export const secrets: Record<string, Operation> = {
       // The kubelet updates a mounted Secret within two minutes.
       if (reloadsCertificate === 'direct' && !(await run.until(isPresented, 240_000)))
         run.report([{ rule: 'operation-fails', evidence: 'a member still presents the former certificate' }]);
-    },
-  },
-  /** Quorate replaces its CA. The step ends when the binding has only the new one. */
-  'rotate-ca': {
-    async run(run) {
-      const { cluster, round, application } = run;
-      const before = application.binding['ca.crt'];
-      // It waits for a healthy cluster, and a fault of this round lasts until after this step.
-      if (!cluster.secret(cluster.secretName('ca')) || !before || round.steps > 1) return;
-      round.callFor('restart');
-      round.undisturbed = undefined;
-      await cluster.annotate('quorate.io/rotate-ca', 'planned');
-      const isReplaced = () => application.binding['ca.crt']?.includes(before) === false;
-      if (!(await run.until(isReplaced, rotationMs)))
-        run.report([{ rule: 'operation-fails', evidence: 'the binding still has the former CA' }]);
     },
   },
   'damage-certificate': {

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type BackupAccess, messageOf, QuorateError } from '../../../sdk/internal/plan.ts';
-import { openSession, type Session } from '../client/session.ts';
-import { ownUser } from '../client/users.ts';
+import { openAsOwnUser } from '../client/login.ts';
+import type { Session } from '../client/session.ts';
 import { cassandraError } from '../errors.ts';
 import { ports } from '../pod/start.ts';
 
@@ -32,14 +32,13 @@ export async function withRetries<Result>(
 /** Queries a member as Quorate's own user, with retries. */
 export const queryWithRetries = <Result>(
   host: string,
-  { tls, signal, password = '' }: BackupAccess,
+  { tls, signal, ...login }: BackupAccess,
   run: (session: Session) => Promise<Result>,
 ): Promise<Result> =>
   withRetries(host, signal, async () => {
-    const session = await openSession(host, ports.client, {
+    const session = await openAsOwnUser(host, ports.client, login, {
       signal: AbortSignal.any([signal, AbortSignal.timeout(answerTimeoutMs)]),
       tls: tls && { authority: tls.authority, name: host },
-      user: { name: ownUser, password },
     });
     return run(session).finally(() => session.close());
   });

@@ -9,12 +9,13 @@ import {
   refusesPassword,
   type UserAdmin,
 } from '../../../sdk/internal/engine.ts';
-import { cassandraError, isCassandraError } from '../errors.ts';
+import { cassandraError } from '../errors.ts';
 import type { MemberFact } from '../facts.ts';
 import { ports } from '../pod/start.ts';
 import { app, systemKeyspace } from '../resource.ts';
 import { textIn } from './cql.ts';
 import { peersHeard, reachesNoPeer, readFromPeer } from './isolation.ts';
+import { isRefused, openAsOwnUser } from './login.ts';
 import { peersIn } from './peers.ts';
 import { cleanupIn, repairPercent, streamsIn } from './progress.ts';
 import {
@@ -35,7 +36,6 @@ import {
   disableDefaultSuperuser,
   isGuarded,
   makeOwnUser,
-  ownUser,
   usersIn,
 } from './users.ts';
 import { volumeOf, writeProgressOf } from './volume.ts';
@@ -43,6 +43,7 @@ import { volumeOf, writeProgressOf } from './volume.ts';
 export interface CassandraMember extends Connection<MemberFact>, UserAdmin {
   /** Disables the default superuser. */
   guard(): Promise<void>;
+  setOwnPassword(password: string): Promise<void>;
   /** Fails unless a peer answers now. */
   readFromPeer(): Promise<void>;
 }
@@ -51,8 +52,8 @@ export type Connect = ConnectTo<CassandraMember>;
 export const connectCassandra: Connect = (ip, signal, { tls, passwords } = {}) => {
   const password = passwords?.members ?? '';
   const openAs = (user: Login) => openSession(ip, ports.client, { signal, tls, user });
-  const open = () => openAs({ name: ownUser, password });
-  const isRefused = (error: unknown) => isCassandraError(error, 'CASSANDRA_LOGIN_REFUSED');
+  const open = () =>
+    openAsOwnUser(ip, ports.client, { password, otherPassword: passwords?.otherMembers }, { signal, tls });
   /** Falls back to the default superuser, the only one on a new cluster. */
   const openFirst = () =>
     open().catch((error: unknown) => {
@@ -112,6 +113,7 @@ export const connectCassandra: Connect = (ip, signal, { tls, passwords } = {}) =
     },
     volume: () => within(open(), volumeOf),
     readFromPeer: () => within(open(), readFromPeer),
+    setOwnPassword: (given) => within(open(), (session) => makeOwnUser(session, given)),
     async guard() {
       await within(openFirst(), (session) => makeOwnUser(session, password));
       await within(open(), disableDefaultSuperuser);

@@ -19,7 +19,8 @@ import threading
 import time
 
 port, pair = sys.argv[1:]
-address, password = os.environ['POD_IP'], os.environ.pop('MEMBERS_PASSWORD')
+address = os.environ['POD_IP']
+passwords = [os.environ.pop(which + 'MEMBERS_PASSWORD', '').encode() for which in ('', 'NEXT_', 'PREVIOUS_')]
 asked_at, given_way, running, loading = {}, set(), {}, threading.Lock()
 
 def run(*words):
@@ -103,7 +104,8 @@ class Request(socketserver.StreamRequestHandler):
     def handle(self):
         try:
             asked = json.loads(self.rfile.readline(1 << 20))
-            if not password or not hmac.compare_digest(asked.pop('password').encode(), password.encode()):
+            given = asked.pop('password').encode()
+            if not any(each and hmac.compare_digest(given, each) for each in passwords):
                 raise Exception('that is not the password of members')
             if 'tag' in asked:
                 asked_at[asked['tag']] = time.monotonic()

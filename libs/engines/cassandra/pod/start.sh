@@ -193,7 +193,7 @@ obey &
   unset MAX_HEAP_SIZE HEAP_NEWSIZE
   while :; do python3 -c "$6" 7002 /data/conf/tls.pem; sleep 10; done
 ) &
-unset MEMBERS_PASSWORD
+unset MEMBERS_PASSWORD NEXT_MEMBERS_PASSWORD PREVIOUS_MEMBERS_PASSWORD
 
 . libs/engines/cassandra/pod/jvm.sh
 

@@ -325,6 +325,7 @@ export function cassandraSimulator(
           await at();
           tellUsers(() => undefined);
         },
+        setOwnPassword: async () => undefined,
         async keepUser(name, _password, version) {
           await at();
           tellUsers((users) => {

@@ -7,6 +7,7 @@ import {
   done,
   entriesOf,
   moved,
+  ownLoginIn,
   passwordSecretName,
   patchSeen,
   resourceTypes,
@@ -73,9 +74,11 @@ export function cassandraSteps(connect: Connect) {
 
     async setPassword({ version, ...place }: SetPassword, context) {
       const secret = await passwordsOf(context);
-      const { password } = entriesOf(secret);
+      const { password, members = '' } = entriesOf(secret);
       if (password === undefined || versionOf(secret) !== version)
         return moved('the password has changed meanwhile');
+      // First, because the marker of app's password records that both are set.
+      if (ownLoginIn(entriesOf(secret)).otherPassword) await at(place, context).setOwnPassword(members);
       await at(place, context).keepUser(app, password, version);
       return done;
     },

@@ -99,14 +99,14 @@ function copyAt(
 async function candidateAt(
   host: string,
   tls: ClientTls | undefined,
-  { password, foreign, signal }: BackupAccess,
+  { password, otherPassword, foreign, signal }: BackupAccess,
   needsQuorum = true,
 ) {
   const tokens = new Map<string, string>();
   const login =
     password === undefined
       ? undefined
-      : { user: foreign?.username ?? ownUser, password, tokens, member: host };
+      : { user: foreign?.username ?? ownUser, password, otherPassword, tokens, member: host };
   const client = connectEtcd(endpointAt(host), { timeoutMs: queryTimeoutMs, signal, tls, login });
   try {
     // A login needs quorum too.

@@ -1,3 +1,4 @@
+import { withEitherPassword } from '../../../sdk/internal/engine.ts';
 import { isEtcdError } from './errors.ts';
 
 /** Quorate's own etcd user, with the members' password. */
@@ -6,6 +7,7 @@ export const ownUser = 'quorate';
 export interface Login {
   user: string;
   password: string;
+  otherPassword?: string | undefined;
   /** The tokens of one cluster, by member. They are reused, because each login costs a bcrypt hash and a Raft entry. */
   tokens: Map<string, string>;
   member: string;
@@ -27,12 +29,16 @@ export const requireLeader = { hasleader: 'true' };
 export const says = (error: unknown, message: string): boolean =>
   isEtcdError(error, 'ETCD_REFUSED') && error.fields['message'] === `etcdserver: ${message}`;
 
+const asksForUser = (error: unknown): boolean => isEtcdError(error, 'ETCD_ASKS_FOR_USER');
+
 /** Logs in when etcd asks for it, and repeats the call. etcd checks the token before it applies anything. */
-export function loggingIn(call: Call, { user, password, tokens, member }: Login): Call {
+export function loggingIn(call: Call, { user, tokens, member, ...login }: Login): Call {
   async function newToken(): Promise<string | undefined> {
     try {
-      const request = { name: user, password };
-      return (await call<{ token: string }>('Auth', 'Authenticate', request, requireLeader)).token;
+      const { token } = await withEitherPassword(login, asksForUser, (password) =>
+        call<{ token: string }>('Auth', 'Authenticate', { name: user, password }, requireLeader),
+      );
+      return token;
     } catch (error) {
       if (says(error, 'authentication is not enabled')) return undefined;
       // A learner accepts the token of a voter, if it has replayed that login. The voter then gets a newer one.
@@ -48,7 +54,7 @@ export function loggingIn(call: Call, { user, password, tokens, member }: Login)
     try {
       return await send(tokens.get(member));
     } catch (error) {
-      if (!isEtcdError(error, 'ETCD_ASKS_FOR_USER')) throw error;
+      if (!asksForUser(error)) throw error;
     }
     tokens.delete(member);
     const token = await newToken();

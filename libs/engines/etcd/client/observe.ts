@@ -11,6 +11,7 @@ import {
   type ObserveContext,
   type Observing,
   observe,
+  type Passwords,
   type ReadSecret,
   RecentlyUsed,
   readCertificates,
@@ -35,14 +36,14 @@ interface EtcdCredentials extends Credentials {
 /** Each cluster's tokens, by the user and its members' password. */
 const tokensBy = new RecentlyUsed<Login['tokens']>();
 
-function loginAt(member: string, password: string, rootPassword: string): Login {
+function loginAt(member: string, password: string, held: Passwords): Login {
   function as(user: string, given: string): Login {
     const key = `${user} ${password}`;
     const tokens = tokensBy.get(key) ?? new Map<string, string>();
     tokensBy.set(key, tokens);
     return { user, password: given, tokens, member };
   }
-  return { ...as(ownUser, password), root: as('root', rootPassword) };
+  return { ...as(ownUser, password), otherPassword: held.otherMembers, root: as('root', held.password) };
 }
 
 export const etcdClient: MemberClient<Connect, MemberFact> = {
@@ -72,7 +73,7 @@ export async function observeEtcd(
       const endpoint = addressOf(ip, clientPort);
       const found = tls?.clients && (await clientTls(tls.clients.own, key, name, read));
       const held = passwords ?? copied;
-      const login = held?.members === undefined ? undefined : loginAt(name, held.members, held.password);
+      const login = held?.members === undefined ? undefined : loginAt(name, held.members, held);
       const known: EtcdCredentials = { tls: found, ...(login && { login }) };
       if (found || login) credentials.set(endpoint, known);
       else credentials.delete(endpoint);

@@ -14,7 +14,9 @@ data_dir=db
 mkdir -p db
 # fsGroup may have made the key file group-readable.
 rm -f key
-printf %s "$KEY" >key
+# During a rotation it has two keys, as a YAML list. Members accept both.
+second=${NEXT_MEMBERS_PASSWORD-}${PREVIOUS_MEMBERS_PASSWORD-}
+if [ -z "$second" ]; then printf %s "$KEY"; else printf -- '- "%s"\n' "$KEY" "$second"; fi >key
 printf %s "$SETTINGS" >mongod.conf
 # 4.4 rejects this setting. Ask the binary: during an upgrade, all members get the same settings.
 case $(mongod --version) in 'db version v4.'*) sed -i 's/"shutdownTimeoutMillisForSignaledShutdown":[^,]*,//' mongod.conf ;; esac

@@ -115,6 +115,7 @@ SET SQL_LOG_BIN = 0, sql_mode = '';
 ALTER USER IF EXISTS root@'%' IDENTIFIED BY '$(quoted "$PASSWORD")';
 ALTER USER IF EXISTS root@'%' DISCARD OLD PASSWORD;
 $([ -z "$other" ] || printf %s "ALTER USER IF EXISTS root@'%' IDENTIFIED BY '$(quoted "$other")' RETAIN CURRENT PASSWORD;")
+ALTER USER IF EXISTS quorate@'%' DISCARD OLD PASSWORD;
 $account_sql
 SQL
 owned passwords.sql

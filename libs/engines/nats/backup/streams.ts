@@ -15,13 +15,17 @@ export interface SavedStream extends Described {
 }
 
 export async function connectToStreams(hosts: string[], access: BackupAccess): Promise<NatsConnection> {
-  const { password, tls, foreign } = access;
+  const { password, otherPassword, tls, foreign } = access;
   const routes = await Promise.all(hosts.map((host) => routeTo(access, host, ports.client)));
   const servers = routes.map(({ host, port }) => addressOf(host, port));
   // All members have the same certificate.
   const trusted = tls && { authority: tls.authority, name: hosts[0] ?? '' };
   // The client's own resolver ignores the pod's search domains and /etc/hosts.
-  return connectAsClient({ servers, timeout, resolve: false }, { password, tls: trusted }, foreign?.username);
+  return connectAsClient(
+    { servers, timeout, resolve: false },
+    { password, otherPassword, tls: trusted },
+    foreign?.username,
+  );
 }
 
 /** Lists names first, because the stream list omits unresponsive streams. */

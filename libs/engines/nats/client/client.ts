@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Connection, Credentials } from '../../../sdk/engine.ts';
-import { addressOf, coarse, hasCpu, jsonOf, readingOfSilence } from '../../../sdk/engine.ts';
+import { addressOf, coarse, hasCpu, jsonOf, ownLoginOf, readingOfSilence } from '../../../sdk/engine.ts';
 import { natsError } from '../errors.ts';
 import { type NatsMemberStatus, ports } from '../rules.ts';
 import { connectAsClient, connectAsSystem } from './login.ts';
@@ -83,7 +83,7 @@ const storeShare = 0.75;
 
 export function connectMember(ip: string, signal: AbortSignal, { passwords, tls }: Credentials = {}): Member {
   const options = { servers: addressOf(ip, ports.client), timeout };
-  const access = { password: passwords?.members ?? passwords?.password, tls };
+  const access = { ...ownLoginOf(passwords), tls };
 
   async function ask<Body>(path: string, until = signal): Promise<{ ok: boolean; body: Body }> {
     const response = await fetch(`http://${addressOf(ip, ports.monitor)}/${path}`, { signal: until });

@@ -4,11 +4,10 @@ import {
   connect,
   type NatsConnection,
 } from '@nats-io/transport-node';
-import type { TrustedName } from '../../../sdk/engine.ts';
+import { type OwnLogin, type TrustedName, withEitherPassword } from '../../../sdk/engine.ts';
 
 /** How Quorate logs in. Both of its users have the members' password. */
-export interface Access {
-  password?: string | undefined;
+export interface Access extends OwnLogin {
   tls?: TrustedName | undefined;
 }
 
@@ -29,15 +28,16 @@ async function connectAs(
   user: string,
   otherwise: Login,
   options: ConnectionOptions,
-  { password: pass, tls }: Access,
+  { tls, ...login }: Access,
 ): Promise<NatsConnection> {
   const trusted = tls && { tls: { ca: tls.authority, servername: tls.name } };
   // After a refused login, the client would go on to the other servers that this one advertises.
   const onlyThisServer = { reconnect: false, ignoreClusterUpdates: true };
-  const open = (login: Login) => connect({ ...options, ...trusted, ...login, ...onlyThisServer });
-  if (pass === undefined) return open(otherwise);
-  return open({ user, pass }).catch((error: unknown) => {
-    if (error instanceof AuthorizationError) return open(otherwise);
+  const open = (given: Login) => connect({ ...options, ...trusted, ...given, ...onlyThisServer });
+  if (login.password === undefined) return open(otherwise);
+  const isRefusal = (error: unknown): boolean => error instanceof AuthorizationError;
+  return withEitherPassword(login, isRefusal, (pass = '') => open({ user, pass })).catch((error: unknown) => {
+    if (isRefusal(error)) return open(otherwise);
     throw error;
   });
 }

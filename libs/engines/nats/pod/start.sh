@@ -23,6 +23,10 @@ tls=
 [ -z "${TLS_FOLDER-}" ] ||
   tls="tls { cert_file: \"$TLS_FOLDER/tls.crt\", key_file: \"$TLS_FOLDER/tls.key\", ca_file: \"$TLS_FOLDER/ca.crt\", timeout: 5 }"
 
+# A server accepts one password on its routes. While that is rotated, it relies on the certificate that each route must present.
+route_login=${REQUIRES_PASSWORD-}
+[ -z "$tls" ] || [ -z "${NEXT_MEMBERS_PASSWORD-}${PREVIOUS_MEMBERS_PASSWORD-}" ] || route_login=
+
 users() {
   echo "authorization { users: ["
   printf '{ user: %s, password: "%s" }\n' app "$(escaped '\\x' "$QUORATE_PASSWORD")" quorate "$own"
@@ -63,7 +67,7 @@ cluster {
   name: "$cluster"
   listen: "0.0.0.0:6222"
   routes: [$(for host; do printf '"nats://quorate:%s@%s:6222" ' "$(escaped % "$members")" "$host"; done | sed 's/ "/, "/g')]
-  $([ -z "${REQUIRES_PASSWORD-}" ] || printf 'authorization { user: quorate, password: "%s", timeout: 5 }' "$own")
+  $([ -z "$route_login" ] || printf 'authorization { user: quorate, password: "%s", timeout: 5 }' "$own")
   $tls
   $(case $version in (*v2.9.*) ;; (*) echo 'pool_size: -1' ;; esac)
 }

@@ -1,5 +1,5 @@
 import { Readable } from 'node:stream';
-import type { ClientConfig, Connection, Submittable } from 'pg';
+import type { Connection, Submittable } from 'pg';
 import { type BackupAccess, type BackupFile, messageOf, QuorateError } from '../../../sdk/internal/plan.ts';
 import { newBackupSlot, retainedBytes } from '../client/backup-holds.ts';
 import { openClient, type RunSql, tlsOptions } from '../client/connection.ts';
@@ -38,7 +38,7 @@ export function assertCanBackUp(version: string): void {
  */
 export async function baseBackupOf(
   host: string,
-  { password, tls, signal }: BackupAccess,
+  { password, otherPassword, tls, signal }: BackupAccess,
   ask: RunSql,
 ): Promise<BackupFile[]> {
   // data_corrupted: a page has failed its checksum.
@@ -51,15 +51,14 @@ export async function baseBackupOf(
   const config = {
     host,
     password,
+    otherPassword,
     connectionTimeoutMillis: connectTimeoutMs,
     application_name: 'quorate-backup',
     replication: 'true',
     ...tlsOptions(tls && { authority: tls.authority, name: host }),
   };
   const slot = await newBackupSlot(ask);
-  const client = await openClient(config as ClientConfig, signal).catch((error) =>
-    Promise.reject(failure(error)),
-  );
+  const client = await openClient(config, signal).catch((error) => Promise.reject(failure(error)));
   const { promise: listed, resolve, reject } = Promise.withResolvers<BackupFile[]>();
   const archives: { name: string; stream: Readable }[] = [];
   let source: Connection['stream'] | undefined;

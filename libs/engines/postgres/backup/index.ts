@@ -191,10 +191,11 @@ async function backupSourceOf(
   return primary;
 }
 
-const optionsFor = (host: string, { password, tls, signal }: BackupAccess): MemberOptions => ({
+const optionsFor = (host: string, { password, otherPassword, tls, signal }: BackupAccess): MemberOptions => ({
   timeoutMs: queryTimeoutMs,
   signal,
   password,
+  otherPassword,
   tls: tls && { authority: tls.authority, name: host },
 });
 

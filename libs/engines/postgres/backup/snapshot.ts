@@ -20,12 +20,19 @@ const outsideTablespaces = `SELECT spcname AS name FROM pg_tablespace, pg_tables
 /** The slot and the backup mode end with the session. */
 export async function backupModeOn(
   host: string,
-  { password, tls, signal }: BackupAccess,
+  { password, otherPassword, tls, signal }: BackupAccess,
 ): Promise<Required<Pick<OpenSnapshot, 'end' | 'close'>>> {
   const fail = (error: unknown): Promise<never> =>
     Promise.reject(postgresError('POSTGRES_UNREACHABLE', `${host}: ${messageOf(error)}`));
   const config = {
-    ...{ host, password, database: 'postgres', application_name: 'quorate-backup', options: noTimeouts },
+    ...{
+      host,
+      password,
+      otherPassword,
+      database: 'postgres',
+      application_name: 'quorate-backup',
+      options: noTimeouts,
+    },
     ...{
       connectionTimeoutMillis: 5000,
       query_timeout: checkpointTimeoutMs,

@@ -82,11 +82,16 @@ export const log: LogArchiving = {
   },
 };
 
-const clientOf = (host: string, { password, tls, signal }: BackupAccess, more: object): Promise<Client> =>
+const clientOf = (
+  host: string,
+  { password, otherPassword, tls, signal }: BackupAccess,
+  more: object,
+): Promise<Client> =>
   openClient(
     {
       host,
       password,
+      otherPassword,
       application_name: archiverName,
       connectionTimeoutMillis: queryTimeoutMs,
       ...tlsOptions(tls && { authority: tls.authority, name: host }),

@@ -41,6 +41,7 @@ import { hasFreeSpace, volumeOf } from './disk-space.ts';
 import { driftCheck } from './drift.ts';
 import { escapeLiteral } from './driver.ts';
 import { recentBlockersOf, type UpgradeAdmin, upgradeAdmin } from './major-upgrade.ts';
+import { rotateOwnPassword, setPassword } from './passwords.ts';
 import {
   clientSessions,
   detachedPosition,
@@ -60,7 +61,7 @@ import { type SlotAdmin, slotAdmin, withDatabase } from './slots.ts';
 import { type StandbyAdmin, standbyAdmin } from './standby.ts';
 import { pauseSubscriptions } from './subscriptions.ts';
 import { lacksFor, skipTimelines } from './timelines.ts';
-import { userAdmin, verifierFor, verifierOf } from './users.ts';
+import { userAdmin, verifierOf } from './users.ts';
 import { settingsCheck } from './verify-settings.ts';
 
 export interface PostgresServer
@@ -103,7 +104,7 @@ export interface PostgresServer
   preparedTransactions(): Promise<number>;
   /** Creates the extensions, runs the init SQL if it has never run, and records the outcome. */
   setUp(setup: Setup, ownersPassword?: string): Promise<void>;
-  /** Reloads the settings. On the primary, also sets the application password. */
+  /** Reloads the settings. On the primary, also sets the application's password, and Quorate's own after a rotation. */
   configure(text: string, password: string | undefined): Promise<void>;
 }
 
@@ -363,14 +364,8 @@ export const connectPostgres: Connect = (ip, options) => {
       }
       await reloadAccess(text);
       if (clientPassword === undefined || (await queryValue<boolean>('pg_is_in_recovery()'))) return;
-      const verifier = escapeLiteral(await verifierFor(ask, 'app', clientPassword));
-      // A commit may have to wait for a replica that needs these settings first.
-      if (
-        !(await queryValue<boolean>(
-          `EXISTS (SELECT FROM pg_authid WHERE rolname = 'app' AND rolpassword = ${verifier})`,
-        ))
-      )
-        await ask(`ALTER ROLE app PASSWORD ${verifier}`);
+      if (options.otherPassword !== undefined) await rotateOwnPassword(ask, options);
+      await setPassword(ask, 'app', clientPassword);
     },
 
     setUp: (setup, password = '') =>

@@ -2,8 +2,10 @@ import type { Client, ClientConfig } from 'pg';
 import {
   type MemberOptions,
   messageOf,
+  type OwnLogin,
   type QuorateError,
   type TrustedName,
+  withEitherPassword,
 } from '../../../sdk/internal/engine.ts';
 import { ownRole } from '../account.ts';
 import { postgresError } from '../errors.ts';
@@ -33,12 +35,15 @@ const isLoginRefused = (error: unknown): boolean => /^(28|42501)/.test(codeOf(er
  * Logs in with Quorate's role. Falls back to `postgres`, since a cluster created by an earlier release may not have the
  * role yet. The signal closes the connection.
  */
-export async function openClient(config: ClientConfig, signal: AbortSignal): Promise<Client> {
-  async function as(user: string): Promise<Client> {
+export async function openClient(
+  { otherPassword, ...config }: Omit<ClientConfig, 'password'> & OwnLogin,
+  signal: AbortSignal,
+): Promise<Client> {
+  async function as(user: string, password = config.password): Promise<Client> {
     signal.throwIfAborted();
     // If spec.config sets this timeout, it also hits a live client that reads nothing, such as a backup whose storage stalls.
     const options = `${config.options ?? ''} ${loginOptions({ ...loginSettings, ...parserSettings, tcp_user_timeout: 0, jit: 'off' })}`;
-    const client = createClient({ port: clientPort, ...config, options, user });
+    const client = createClient({ port: clientPort, ...config, options, user, password });
     const end = () => void client.end().catch(() => undefined);
     // A lost connection also rejects its pending queries.
     client.on('error', () => undefined).once('end', () => signal.removeEventListener('abort', end));
@@ -53,7 +58,9 @@ export async function openClient(config: ClientConfig, signal: AbortSignal): Pro
     }
   }
   try {
-    return await as(ownRole);
+    return await withEitherPassword({ password: config.password, otherPassword }, isLoginRefused, (each) =>
+      as(ownRole, each),
+    );
   } catch (error) {
     if (!isLoginRefused(error)) throw error;
     return as('postgres').catch((second: unknown) => Promise.reject(isLoginRefused(second) ? error : second));
@@ -88,10 +95,10 @@ export interface SessionOptions extends MemberOptions {
  */
 export function sqlSessions(
   host: string,
-  { timeoutMs, signal, password, tls, lingerMs = 50 }: SessionOptions,
+  { timeoutMs, signal, password, otherPassword, tls, lingerMs = 50 }: SessionOptions,
 ): { run: RunSql; query: <Row extends object>(text: string) => Promise<Row[]>; endSession(): void } {
   const limits = { connectionTimeoutMillis: timeoutMs, query_timeout: timeoutMs };
-  const config = { host, password, application_name: 'quorate', ...limits };
+  const config = { host, password, otherPassword, application_name: 'quorate', ...limits };
   const end = (client: Client | undefined): void => void client?.end().catch(() => undefined);
   let idle: { client: Client; timer: NodeJS.Timeout } | undefined;
   function takeIdle(): Client | undefined {

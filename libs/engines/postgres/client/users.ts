@@ -1,5 +1,6 @@
 import { createHash, createHmac, pbkdf2Sync, randomBytes } from 'node:crypto';
 import type { UserAdmin } from '../../../sdk/internal/plan.ts';
+import { ownRole } from '../account.ts';
 import { progressSetting } from '../source/copy.ts';
 import { builtInSuperuser } from '../users.ts';
 import type { RunSql } from './connection.ts';
@@ -133,7 +134,7 @@ export const userAdmin = (
     // Quorate falls back on this login to repair its own role.
     if (name === builtInSuperuser)
       return runAgainst(run, name, [
-        `ALTER ROLE ${role} PASSWORD ${membersPassword ? escapeLiteral(verifierOf(membersPassword)) : 'NULL'}`,
+        `ALTER ROLE ${role} PASSWORD ${membersPassword ? escapeLiteral(await verifierFor(run, ownRole, membersPassword)) : 'NULL'}`,
         stampWithdrawal(name),
         `ALTER ROLE ${role} RESET ${managedSetting}`,
       ]);

@@ -86,6 +86,8 @@ own_role=$(cat <<SQL
 DO 'BEGIN CREATE ROLE "quorate-admin"; EXCEPTION WHEN duplicate_object THEN NULL; END'; ALTER ROLE "quorate-admin" SUPERUSER LOGIN REPLICATION CONNECTION LIMIT -1 VALID UNTIL 'infinity' PASSWORD '$MEMBERS_PASSWORD'; ALTER ROLE "quorate-admin" RESET ALL
 SQL
 )
+# postgres has the very same verifier for as long as it has the members' password, so that a restore can tell.
+own_verifier="(SELECT rolpassword FROM pg_authid WHERE rolname = 'quorate-admin')"
 # Before version 15, every user can put operators into the schema public of the database postgres.
 query() { PGOPTIONS='-c search_path=pg_catalog' psql --no-psqlrc --tuples-only --no-align "$@"; }
 asks() { query --dbname="$primary" --command "$1"; }
@@ -133,6 +135,7 @@ if [ "$1" = first ] && [ ! -e db ]; then
 CREATE ROLE app LOGIN PASSWORD '$quoted'
 CREATE DATABASE app OWNER app
 $own_role
+UPDATE pg_authid SET rolpassword = $own_verifier WHERE rolname = 'postgres'
 SQL
   sync -f .
   mv new db
@@ -167,7 +170,7 @@ keep_moment() {
   fi
 }
 
-# Only these two logins follow the cluster's Secret. Every other role, including postgres, logs in as at the backup.
+# Only these two logins follow the cluster's Secret. Every other role logs in as at the backup, but not with the members' password of then.
 if [ -e other-passwords ]; then
   rm -f db/postmaster.pid
   keep_moment
@@ -177,6 +180,7 @@ if [ -e other-passwords ]; then
   postgres --single -D db -c config_file=/data/first.conf \
     -c log_statement=none -c log_min_duration_statement=-1 -c log_min_error_statement=panic postgres >/dev/null <<SQL
 ALTER ROLE app PASSWORD '$quoted'
+UPDATE pg_authid SET rolpassword = NULL WHERE rolname = 'postgres' AND rolpassword = $own_verifier
 $own_role
 SQL
   sync -f .
@@ -193,6 +197,7 @@ case "$SETTINGS" in *'# read-only standby of spec.source'*)
   ;;
 esac
 
+. libs/engines/postgres/pod/rotation.sh
 . libs/engines/postgres/pod/isolation.sh
 
 ending=

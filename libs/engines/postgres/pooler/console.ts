@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Client } from 'pg';
+import { ownLoginIn, withEitherPassword } from '../../../sdk/internal/engine.ts';
 import {
   type ActionTable,
   clientServiceName,
@@ -31,21 +32,28 @@ const timeoutMs = 3000;
 async function logIn({ ip, tlsSecret }: PoolerAddress, { key, kube, signal }: Context): Promise<Client> {
   const read = async (name: string) =>
     entriesOf(await kube.get(resourceTypes.secret, key.namespace, name, signal));
-  const { members: password = '' } = await read(passwordSecretName(key.name));
+  const login = ownLoginIn(await read(passwordSecretName(key.name)));
   const authority = tlsSecret === null ? undefined : (await read(tlsSecret))['ca.crt'];
   const name = `${clientServiceName(key.name)}.${key.namespace}.svc`;
-  const client = createClient({
-    ...{ host: ip, port: clientPort, user: ownRole, password, database: 'pgbouncer' },
-    ...{ connectionTimeoutMillis: 1000, query_timeout: timeoutMs },
-    ...tlsOptions(authority === undefined ? undefined : { authority, name }),
-  });
-  // A lost connection also rejects its pending queries.
-  client.on('error', () => undefined);
-  await client.connect().catch((error: unknown) => {
-    end(client);
-    throw error;
-  });
-  return client;
+  // PgBouncer keeps the password of its start, and reports every failed login as a protocol violation.
+  return withEitherPassword(
+    login,
+    (error) => Object(error).code === '08P01',
+    async (password) => {
+      const client = createClient({
+        ...{ host: ip, port: clientPort, user: ownRole, password, database: 'pgbouncer' },
+        ...{ connectionTimeoutMillis: 1000, query_timeout: timeoutMs },
+        ...tlsOptions(authority === undefined ? undefined : { authority, name }),
+      });
+      // A lost connection also rejects its pending queries.
+      client.on('error', () => undefined);
+      await client.connect().catch((error: unknown) => {
+        end(client);
+        throw error;
+      });
+      return client;
+    },
+  );
 }
 
 const end = (client: Client): void => void client.end().catch(() => undefined);

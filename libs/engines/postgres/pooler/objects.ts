@@ -101,7 +101,7 @@ function settingsOf(
 
 /** Covers only what the user asked for, so that a new release of Quorate disconnects no client. */
 export function poolerMadeFor(
-  { template: { pod, tls } }: World,
+  { template: { pod, tls }, facts: { password } }: World,
   { replicas: _, mode, ...asked }: PoolerSpec,
 ): string {
   const { nodeSelector, tolerations, priorityClassName, imagePullSecrets, labels, annotations } = pod;
@@ -112,6 +112,8 @@ export function poolerMadeFor(
     ...ofPod,
     secret: tls?.members?.files.secret,
     isOnly: tls?.members?.isOnly,
+    // PgBouncer reads the members' password at its start.
+    ...(password?.ok && password.value?.membersVersion && { password: password.value.membersVersion }),
   });
 }
 

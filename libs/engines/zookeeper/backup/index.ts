@@ -6,8 +6,9 @@ import { request as requestTls } from 'node:https';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import type { TrustedName } from '../../../sdk/engine.ts';
+import { withEitherPassword } from '../../../sdk/engine.ts';
 import { type BackupAccess, type BackupDriver, messageOf } from '../../../sdk/plan.ts';
-import { command, connectZookeeper, openAsSuper } from '../client/client.ts';
+import { command, connectZookeeper, isRefusal, openAsSuper } from '../client/client.ts';
 import { zookeeperError } from '../errors.ts';
 import { ports } from '../pod/start.ts';
 import { countNodes, type NodeCounter } from './snapshot-nodes.ts';
@@ -116,7 +117,7 @@ const trusted = (name: string, { tls }: BackupAccess): TrustedName | undefined =
 
 /** Syncs the server with the leader, and returns its last zxid. */
 async function catchUp(host: string, access: BackupAccess): Promise<bigint> {
-  (await openAsSuper(host, access.password, soon(access), trusted(host, access))).close();
+  (await openAsSuper(host, access, soon(access), trusted(host, access))).close();
   const found = /^Zxid: (0x[0-9a-f]+)/m.exec(
     await command(host, 'srvr', soon(access), trusted(host, access)),
   )?.[1];
@@ -131,10 +132,17 @@ async function* counted(blocks: AsyncIterable<Uint8Array>, counter: NodeCounter)
   }
 }
 
-async function* snapshotOf(
+async function* snapshotOf(host: string, access: BackupAccess): AsyncGenerator<Uint8Array> {
+  yield* await withEitherPassword(access, isRefusal, (password = '') =>
+    requestSnapshot(host, password, access),
+  );
+}
+
+async function requestSnapshot(
   host: string,
-  { password = '', tls, signal }: BackupAccess,
-): AsyncGenerator<Uint8Array> {
+  password: string,
+  { tls, signal }: BackupAccess,
+): Promise<IncomingMessage> {
   const options = {
     host,
     port: ports.admin,
@@ -151,5 +159,5 @@ async function* snapshotOf(
     const text = Buffer.concat(await response.toArray()).toString();
     throw zookeeperError('ZOOKEEPER_REFUSED', `${host}: snapshot: ${text.slice(0, 200)}`);
   }
-  yield* response;
+  return response;
 }

@@ -1,12 +1,15 @@
 import {
   type Connection,
   type Connect as ConnectTo,
+  type OwnLogin,
   openSocket,
+  ownLoginOf,
   type Progress,
   readingOfProgress,
   type TrustedName,
+  withEitherPassword,
 } from '../../../sdk/engine.ts';
-import { zookeeperError } from '../errors.ts';
+import { isZookeeperError, zookeeperError } from '../errors.ts';
 import { readServer, type ServerFact } from '../facts.ts';
 import { ports } from '../pod/start.ts';
 import { protectRoot } from './root-acl.ts';
@@ -45,7 +48,7 @@ export const connectZookeeper: Connect = (ip, signal, { passwords, tls } = {}) =
   disk: async (hasAnswered) =>
     hasAnswered ? readingOfProgress(ip, syncProgressOf(await command(ip, 'mntr', signal, tls))) : undefined,
   async reconfigure(members, configuration) {
-    const session = await openAsSuper(ip, passwords?.members ?? passwords?.password, signal, tls);
+    const session = await openAsSuper(ip, ownLoginOf(passwords), signal, tls);
     try {
       const { code } = await session.request(
         types.reconfigure,
@@ -58,7 +61,7 @@ export const connectZookeeper: Connect = (ip, signal, { passwords, tls } = {}) =
     }
   },
   async protectRoot(isProtected) {
-    const session = await openAsSuper(ip, passwords?.members ?? passwords?.password, signal, tls);
+    const session = await openAsSuper(ip, ownLoginOf(passwords), signal, tls);
     await protectRoot(session, isProtected).finally(() => session.close());
   },
 });
@@ -78,13 +81,25 @@ function syncProgressOf(mntr: string): Progress {
 /** The error code with which a server ends a session that has not logged in. */
 const loginRequired = -124;
 
-/** A superuser's session that has synced with the leader. It logs in by SASL only if the server requires that. */
-export async function openAsSuper(
+export const isRefusal = (error: unknown): boolean => isZookeeperError(error, 'ZOOKEEPER_REFUSED');
+
+/** A superuser's session that has synced with the leader. */
+export const openAsSuper = (
   host: string,
-  password: string | undefined,
+  login: OwnLogin,
   signal: AbortSignal,
   tls?: TrustedName,
   port: number = ports.client,
+): Promise<Session> =>
+  withEitherPassword(login, isRefusal, (password) => openWith(host, password, signal, tls, port));
+
+/** Logs in by SASL only if the server requires that. */
+async function openWith(
+  host: string,
+  password: string | undefined,
+  signal: AbortSignal,
+  tls: TrustedName | undefined,
+  port: number,
   isRequired = false,
 ): Promise<Session> {
   const session = await openSession(host, port, signal, tls);
@@ -100,7 +115,7 @@ export async function openAsSuper(
     throw error;
   }
   session.close();
-  return openAsSuper(host, password, signal, tls, port, true);
+  return openWith(host, password, signal, tls, port, true);
 }
 
 /** Sends a four-letter command. The server closes the connection after its reply. */

@@ -3,16 +3,16 @@ import { createCa } from '../../../certificates/ca.ts';
 import { type ObjectMeta, resourceTypes } from '../../../kube/object.ts';
 import type { ActContext, StepOutcome } from '../../../reconciler/contract.ts';
 import { entriesOf } from '../../objects/secret.ts';
-import type { CaStage } from '../../state/tls.ts';
+import type { RotationStage } from '../../state/rotation.ts';
 import { caValidity, type IssueCertificate, issueCertificate, keepSecret } from './certificate.ts';
 
 /**
- * The stages of tls/ca-rotation.ts. Until the last, the CA's Secret has the new CA as `next.crt` and `next.key` too. Each stage may
+ * What the stages of rotation/plan.ts do to the CA. Until the last, the CA's Secret has the new CA as `next.crt` and `next.key` too. Each stage may
  * be repeated after an interruption. None needs the old CA's key.
  */
 
 export interface RotateCa extends Omit<IssueCertificate, 'mayBegin' | 'renewsAuthority' | 'keepsOtherCas'> {
-  stage: CaStage;
+  stage: RotationStage;
 }
 
 export async function rotateCa({ stage, ...args }: RotateCa, context: ActContext): Promise<StepOutcome> {
@@ -43,7 +43,7 @@ export async function rotateCa({ stage, ...args }: RotateCa, context: ActContext
     return kept.outcome === 'done' ? keepBundle(bundleOf(signer, ca.certificate)) : kept;
   }
 
-  if (stage === 'Reissuing') {
+  if (stage === 'Switching') {
     if (!isNextTrusted) {
       // Without the second CA, the plan begins the rotation again.
       await keepBundle(signer);

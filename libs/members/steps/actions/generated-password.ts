@@ -10,13 +10,15 @@ export interface PasswordTarget {
   secretKey: string;
 }
 
+export const userPassword = (): string => randomBytes(24).toString('hex');
+
 /** Gives the Secret a new password under this key, and removes that of an earlier rotation. */
 export async function generatePassword(
   { metadata, secretKey }: PasswordTarget,
   context: ActContext,
 ): Promise<StepOutcome> {
   const { key, kube, signal } = context;
-  const data = dataOf({ [secretKey]: randomBytes(24).toString('hex') });
+  const data = dataOf({ [secretKey]: userPassword() });
   const object = { apiVersion: 'v1', kind: 'Secret', metadata, data };
   const present = await kube.get(resourceTypes.secret, key.namespace, metadata.name, signal);
   // `createObject` reports a Secret that belongs to somebody else.

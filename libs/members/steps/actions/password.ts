@@ -3,7 +3,8 @@ import { isError } from '../../../errors/catalogue.ts';
 import { controllerOf, type ObjectMeta, type OwnerReference, resourceTypes } from '../../../kube/object.ts';
 import type { ActContext, StepOutcome } from '../../../reconciler/contract.ts';
 import { dataOf, passwordSecretName } from '../../auth/password.ts';
-import { entriesOf } from '../../objects/secret.ts';
+import { stampFor } from '../../auth/rotation-stamp.ts';
+import { type Data, entriesOf } from '../../objects/secret.ts';
 import { createObject, patchSeen } from './objects.ts';
 
 export interface SetPassword {
@@ -12,10 +13,12 @@ export interface SetPassword {
   /** The source Secret. If there is none, a password is generated. */
   from: string | null;
   secretKey?: string;
-  /** Members get a separate password, which never changes. */
+  /** Members get a separate password. */
   hasMembers?: true;
   /** The database has one password for each user, so the new one replaces the old one in one stage. */
   isDirect?: true;
+  /** The time of the cluster's last rotation, which a new password has followed. */
+  rotatedAtMs?: number;
 }
 
 /** Makes the Secret of a cluster's password. */
@@ -32,14 +35,16 @@ export interface CreateMetricsPassword {
 }
 
 /** Derived from the members' password if there is one, so that a deleted Secret returns as running exporters know it. */
+export const metricsPassword = ({ members = randomPassword() }: Data): string =>
+  createHmac('sha256', members).update('the metrics exporter').digest('hex').slice(0, 32);
+
 export async function createMetricsPassword(
   { metadata }: CreateMetricsPassword,
   context: ActContext,
 ): Promise<StepOutcome> {
   const { key, kube, signal } = context;
   const own = await kube.get(resourceTypes.secret, key.namespace, passwordSecretName(key.name), signal);
-  const { members = randomPassword() } = entriesOf(own);
-  const password = createHmac('sha256', members).update('the metrics exporter').digest('hex').slice(0, 32);
+  const password = metricsPassword(entriesOf(own));
   const object = { apiVersion: 'v1', kind: 'Secret', metadata, data: dataOf({ password }) };
   return createObject({ type: 'secret', object }, context);
 }
@@ -66,7 +71,9 @@ export async function changePassword(args: SetPassword, context: ActContext): Pr
   const data = args.isDirect || isFirst ? dataOf({ password: wanted ?? password, members }) : staged;
   const { uid, resourceVersion } = secret.metadata;
   try {
-    const patch = { metadata: { uid, resourceVersion }, data };
+    const hasNew = args.isDirect || (!next && !previous);
+    const annotations = stampFor(hasNew ? args.rotatedAtMs : undefined);
+    const patch = { metadata: { uid, resourceVersion, annotations }, data };
     await kube.patch(resourceTypes.secret, key.namespace, name, patch, signal);
     return { outcome: 'done', object: { kind: 'Secret', name, uid: uid ?? '' } };
   } catch (error) {
@@ -96,7 +103,7 @@ async function wantedOf(
 }
 
 /** 32 characters, the limit that a database may impose between members. */
-const randomPassword = (): string => randomBytes(16).toString('hex');
+export const randomPassword = (): string => randomBytes(16).toString('hex');
 
 const missing = ({ from, secretKey = 'password' }: SetPassword): StepOutcome => ({
   outcome: 'moved',

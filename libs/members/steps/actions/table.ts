@@ -30,6 +30,7 @@ import {
   createPassword,
   keepPassword,
 } from './password.ts';
+import { rotatePasswords } from './password-rotation.ts';
 import { keepPvc, noteStorage, recordVolumes, takePvc } from './pvcs.ts';
 import { createRequest } from './requests.ts';
 import { resizePod } from './resize.ts';
@@ -71,6 +72,7 @@ export const sharedSteps = (rules: Rules) =>
     keepPassword,
     issueCertificate,
     rotateCa,
+    rotatePasswords,
     copyCertificate,
     changeIssuer: changeIssuer(rules.resource),
     applyCertificate: applyObject,

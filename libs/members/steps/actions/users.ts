@@ -7,10 +7,10 @@ import {
   resourceTypes,
 } from '../../../kube/object.ts';
 import type { ActContext, StepOutcome } from '../../../reconciler/contract.ts';
-import { generatedSecretName, passwordSourceOf } from '../../auth/generated-password.ts';
+import { generatedSecretName, isGenerated, readListedLogin } from '../../auth/generated-password.ts';
 import { userBindingName } from '../../auth/user-bindings.ts';
 import type { UserOptions } from '../../auth/user-options.ts';
-import { givenPasswordOf, readPasswordFrom } from '../../auth/user-password.ts';
+import { givenPasswordOf, type Login, textOf } from '../../auth/user-password.ts';
 import {
   type AccessChange,
   type Database,
@@ -20,7 +20,7 @@ import {
 } from '../../auth/users.ts';
 import { entriesOf } from '../../objects/secret.ts';
 import { hasPrefix } from '../../spec/tenants.ts';
-import { type Login, readLogin, textOf } from '../../tenants/secrets.ts';
+import { readLogin } from '../../tenants/secrets.ts';
 import { deleteData, onBehalfOf, unlessReported } from '../../tenants/status.ts';
 import { checkTakeover, type RightsReader } from '../../tenants/takeover.ts';
 
@@ -68,12 +68,8 @@ function isOfCluster(secret: KubeObject, { key, resource }: ActContext): boolean
   return isOwned && secret.metadata.labels?.[labels.engine] === key.engine;
 }
 
-export async function loginOf(user: User, context: ActContext): Promise<Login | undefined> {
-  if (user.origin) return readLogin(context, user.origin, givenPasswordOf(user));
-  const { namespace, name: cluster } = context.key;
-  const password = await readPasswordFrom(context, namespace, passwordSourceOf(cluster, user));
-  return password === undefined ? undefined : { password };
-}
+export const loginOf = (user: User, context: ActContext): Promise<Login | undefined> =>
+  user.origin ? readLogin(context, user.origin, givenPasswordOf(user)) : readListedLogin(context, user);
 
 /** After failures have taken this long, the server itself is at fault, and the step ends. */
 const failuresLimitMs = 10_000;
@@ -190,7 +186,7 @@ async function keepLogin(
     await checkTakeover(keeper, user);
   });
   const stored = keeper.keepGrants ? unfinished : withRights;
-  const previous = user.origin && (login.previous ?? null);
+  const previous = user.origin || isGenerated(user) ? (login.previous ?? null) : undefined;
   await onBehalfOf(user, { ...acting, secrets: Object.values(login) }, () =>
     keeper.keepUser(name, user.externalPassword ? null : login.password, stored, rules, previous, options),
   );

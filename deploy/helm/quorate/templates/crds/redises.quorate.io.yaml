@@ -998,6 +998,22 @@ spec:
                     seconds. With "never", a stalled or failed disk is only reported.
                   type: string
                   pattern: ^(never|[1-9][0-9]{0,5}[smhdw])$
+                rotation:
+                  description: The rotation of all passwords and of the CA, as "quorate rotate" does it.
+                  type: object
+                  properties:
+                    schedule:
+                      description: When to rotate, in cron format, e.g. "0 3 1 * *". The rotation begins in the next maintenance
+                        window.
+                      type: string
+                    timeZone:
+                      default: UTC
+                      description: The time zone of the schedule.
+                      type: string
+                    gracePeriod:
+                      description: How long applications have to reload their Secrets, after each of the first two stages. Defaults
+                        to tls.clientGracePeriod.
+                      x-kubernetes-int-or-string: true
                 maintenance:
                   description: Upgrades, restarts and rebalancing wait for these windows. Healing never waits.
                   type: object

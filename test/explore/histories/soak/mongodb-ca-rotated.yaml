@@ -1,5 +1,0 @@
-about: The CA is replaced while clients write, and TLS stays on.
-engine: mongodb
-steps:
-  - { do: rotate-ca }
-  - { do: settle }
