@@ -1,5 +1,6 @@
 /** The pure part of what engines share, so a planner may import it. runtime.ts has the part that does I/O. Both are public API. */
 
+export { ownLoginOf, rotationVariables } from './auth/password.ts';
 export { type Facts, isKept, type PodFact, type PvcFact } from './facts/facts.ts';
 export { majorityOf } from './health/serving.ts';
 export { memberHost, memberName, memberNumber } from './names.ts';

@@ -60,6 +60,8 @@ export interface Rules<Spec = any, MemberStatus = any, Start = any> {
   authField?: string;
   /** A user can have two passwords, so the old one overlaps with the new one in a rotation. */
   hasTwoPasswords?: true;
+  /** The members' password can change: they accept those of `rotationVariables`, or Quorate logs in `withEitherPassword`. */
+  rotatesMembersPassword?: true;
   /** Members cannot accept two passwords from each other, so only their certificates keep strangers out during a rotation. */
   membersPasswordNeedsCa?(template: Template): boolean;
   /** The spec field that admits clients without a login although there is a password, and whether a config text has it. */

@@ -21,6 +21,7 @@ import { measureIncidents } from './incidents.ts';
 import { measureLoad } from './load/load.ts';
 import { withNamespace } from './namespace.ts';
 import { measureIdleUsage } from './price/price.ts';
+import { measureProtections } from './protections.ts';
 import { measureSandbox } from './sandbox.ts';
 import { measureScale } from './scale/scale.ts';
 import { measureWorkers } from './workers/workers.ts';
@@ -51,6 +52,8 @@ import { measureWorkers } from './workers/workers.ts';
  * `npm run bench -- age` shows what the operator still holds after MINUTES=120 of creating, breaking and deleting clusters.
  * `npm run bench -- streams` shows its memory and that of NATS with full streams.
  *
+ * `npm run bench -- protections` measures what TLS and synced writes cost. LIFE names the engines.
+ *
  * `npm run bench -- heap` summarizes the heap of an idle worker.
  *
  * `npm run bench -- incidents` times `quorate incidents` for a day of records.
@@ -77,6 +80,7 @@ try {
   else if (process.argv[2] === 'scale') await measureScale(log);
   else if (process.argv[2] === 'crowd') await measureCrowd(rounds, log);
   else if (process.argv[2] === 'incidents') await measureIncidents(log);
+  else if (process.argv[2] === 'protections') await measureProtections(log);
   else if (process.argv[2] === 'age') await measureAge(log);
   else if (process.argv[2] === 'streams') await measureFullStreams(log);
   else if (process.argv[2] === 'distance') await measureDistance(log);

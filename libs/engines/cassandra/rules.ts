@@ -64,6 +64,7 @@ export const cassandraRules: Rules<CassandraSpec, CassandraMemberStatus, Start> 
   },
   health,
   usesKernelKeepalive: true,
+  rotatesMembersPassword: true,
   firstNumber: 1,
   logFiles: /commit ?log|cdc_raw/i,
   podFields: ['storage.log', 'racks', 'logging'],

@@ -23,6 +23,7 @@ export const etcdRules: Rules<EtcdSpec, MemberFact, Start> = {
   durability: { syncs: (_, { config }) => String(config?.['unsafe-no-fsync']) !== 'true' },
   health,
   steps: etcdStep.declarations,
+  rotatesMembersPassword: true,
   firstNumber: 1,
   podFields: ['repository'],
   returningStart: { as: 'returning' },

@@ -70,6 +70,7 @@ export const kafkaRules: Rules<KafkaSpec, KafkaMemberStatus, Start> = {
   },
   health,
   usesKernelKeepalive: true,
+  rotatesMembersPassword: true,
   firstNumber: 1,
   podFields: ['controllers', 'logging', 'listeners', 'anonymous'],
   mostMembers: maxMembers,

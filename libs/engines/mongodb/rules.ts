@@ -49,6 +49,7 @@ export const mongodbRules: Rules<MongodbSpec, MongodbMemberStatus> = {
   health,
   steps: mongodbStep.declarations,
   usesKernelKeepalive: true,
+  rotatesMembersPassword: true,
   firstNumber: 1,
   mostMembers: maxMembers,
   progress: (report) =>

@@ -61,6 +61,7 @@ export const mysqlRules: Rules<MysqlSpec, MysqlStatus> = {
   health,
   steps: mysqlStep.declarations,
   usesKernelKeepalive: true,
+  rotatesMembersPassword: true,
   firstNumber: 1,
   logFiles: /binlog/,
   podFields: [

@@ -88,6 +88,7 @@ export const natsRules: Rules<NatsSpec, Answer<NatsMemberStatus>, Start> = {
   },
   health,
   isCutOff,
+  rotatesMembersPassword: true,
   firstNumber: 1,
   mostMembers: 5,
   copiesSource: true,

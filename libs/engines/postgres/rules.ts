@@ -69,6 +69,7 @@ export const postgresRules: Rules<PostgresSpec, PostgresStatus, Start> = {
   durability: { needsReplica: true },
   health,
   steps: postgresStep.declarations,
+  rotatesMembersPassword: true,
   firstNumber: 1,
   returningStart: 'later',
   logFiles: /pg_wal|log file|WAL segment/,

@@ -45,6 +45,7 @@ export const zookeeperRules: Rules<ZookeeperSpec, ZookeeperMemberStatus, Start> 
   authField: 'spec.password',
   durability: {},
   health,
+  rotatesMembersPassword: true,
   firstNumber: 1,
   // The exception names no file. On a full data volume, the start script fails first.
   logFiles: /IOException/,

@@ -143,6 +143,8 @@ function advance(world: World, notes: StoredState, present: Rotation): Decided |
 
   const certificate = certificateIn(world, ownCertificate(cluster.name));
   if (replacesCa && !certificate) return undefined;
+  // The runbook sets the default user's new password first.
+  if (!stage && password?.isOutdated) return undefined;
   // The Secrets may have been replaced meanwhile, as after an undone deletion.
   const lacksNew = (replacesCa && !certificate?.hasOtherCa) || (replacesMembers && !password.otherMembers);
   if (!stage || (stage === 'Trusting' && lacksNew)) return begin('Trusting');

@@ -21,6 +21,7 @@ const hasMembersPassword = (world: World): boolean =>
 
 function whyMembersPasswordStays(world: World): string | undefined {
   if (passwordFactOf(world)?.isForeign) return 'Quorate did not create its Secret';
+  if (!world.rules.rotatesMembersPassword) return 'the engine cannot change it';
   const isNeeded = world.rules.membersPasswordNeedsCa?.(world.template) === true;
   return isNeeded && !hasOwnCa(world) ? "it can change only under TLS with the cluster's own CA" : undefined;
 }

@@ -5,12 +5,7 @@ export { entry, errorsOf, messageOf, QuorateError } from '../../errors/catalogue
 export { howToStartEmpty } from '../../members/advice.ts';
 export type { BindingDialect } from '../../members/auth/binding.ts';
 export { clientTimeouts, withParameters } from '../../members/auth/client-timeouts.ts';
-export {
-  ownLoginOf,
-  passwordLine,
-  passwordVariables,
-  rotationVariables,
-} from '../../members/auth/password.ts';
+export { passwordLine, passwordVariables } from '../../members/auth/password.ts';
 export { databaseSetup, initSql, type Setup, setupLimitMs } from '../../members/auth/setup.ts';
 export { clientNameOf } from '../../members/auth/user-bindings.ts';
 export { rolesIn, type UserOptions, userOptions, withOptions } from '../../members/auth/user-options.ts';

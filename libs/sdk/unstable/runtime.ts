@@ -10,7 +10,6 @@ export {
   readingOfSilence,
   readingOfStuck,
 } from '../../members/client/disk-probe.ts';
-export { type OwnLogin, withEitherPassword } from '../../members/client/either-password.ts';
 export { expiring, RecentlyUsed } from '../../members/client/expiring.ts';
 export { canReach, isClosedPort } from '../../members/client/proxied.ts';
 export { isUnresponsive, queryUnlessUnresponsive } from '../../members/client/silence.ts';
