@@ -6,6 +6,8 @@ import { QuorateError } from '../errors/catalogue.ts';
 import { resourceTypes } from '../kube/object.ts';
 import { entriesOf } from '../members/objects/secret.ts';
 import { parseMemberTls, tlsAnnotation } from '../members/state/tls.ts';
+import { forecast } from '../reconciler/forecast.ts';
+import { observeForForecast } from '../reconciler/observe-for-forecast.ts';
 import { applied, reconciled } from './testing/reconciled.ts';
 import { allSimulated } from './testing/simulated.ts';
 import { shared } from './testing/tenants.ts';
@@ -84,6 +86,27 @@ for (const name of allSimulated.filter((each) => each !== 'app'))
     assert.equal(secretOf(cluster, 'app')['password'], accepted['password']);
     assert.match(cluster.annotation('rotation-result') ?? '', /^Rotated the clients' .* the CA$/);
     assert.ok(!JSON.stringify(cluster.decisions).includes(accepted['members'] ?? password));
+  });
+
+for (const name of ['postgres', 'mysql', 'nats'] as const)
+  test(`${name}: the forecast of a rotation has the restarts that follow`, async () => {
+    const cluster = await reconciled(name, { ...withLogin(name), tls: {}, rotation: { gracePeriod: '1d' } });
+    const { engine, key, node } = cluster;
+    await cluster.annotate('rotate', 'planned');
+    const [resource, { signal }] = [cluster.resource(), new AbortController()];
+    const seen = await observeForForecast(engine, { key, kube: node.kube, resource, signal }, true);
+    const spec = engine.resource.spec.parse(resource['spec']);
+    const foreseen = await forecast(engine, { ...seen, spec, resource, nowMs: node.nowMs() });
+    cluster.decisions.length = 0;
+    await cluster.edit({ rotation: { gracePeriod: 0 } });
+    await cluster.until(() => cluster.annotation('rotation-result'));
+    const restarts = (steps: { step: string }[] = []) =>
+      steps.filter(({ step }) => step === 'deletePod').length;
+    assert.equal(
+      restarts(foreseen?.steps),
+      restarts(cluster.decisions.flatMap(({ plan }) => plan?.steps ?? [])),
+    );
+    assert.ok(foreseen?.steps.some(({ why }) => why === cluster.annotation('rotation-result')));
   });
 
 test('a rotation of the CA alone changes no password', async () => {
@@ -197,4 +220,16 @@ test('a cluster without TLS refuses the request, and restarts nothing', async ()
   assert.match((await cluster.pass()).plan?.message ?? '', /^Nothing was rotated: Quorate has issued no CA/);
   await cluster.rest();
   assert.deepEqual([cluster.uids(), cluster.annotation('rotate-ca')], [uids, undefined]);
+});
+
+test('a single member without a PVC is not restarted for a rotation', async () => {
+  const cluster = await reconciled('postgres', { members: 1, persistence: false });
+  const uids = cluster.uids();
+  await cluster.annotate('rotate', 'now');
+  await cluster.rest();
+  assert.match(
+    cluster.annotation('rotation-result') ?? '',
+    /^Nothing was rotated: its only member has no PVC/,
+  );
+  assert.deepEqual(cluster.uids(), uids);
 });

@@ -119,6 +119,11 @@ async function runToRest<Spec, Facts>(
       spec = withoutWindows(spec);
       continue;
     }
+    if (awaitsRotationGrace(plan) && Object(spec).rotation?.gracePeriod !== 0) {
+      // The wait may take days, and changes nothing.
+      spec = { ...spec, rotation: { ...Object(spec).rotation, gracePeriod: 0 } } as Spec;
+      continue;
+    }
     for (const planned of plan.steps) {
       const outcome = await simulation.act(planned);
       if (outcome === 'done' && !planned.isBookkeeping) {
@@ -178,6 +183,8 @@ function wait(simulation: Simulation<unknown>, pauseMs: number): void {
     if (simulation.nowMs() >= endMs) return;
   }
 }
+
+const awaitsRotationGrace = ({ reason, steps }: Plan): boolean => reason === 'Rotating' && steps.length === 0;
 
 const isTlsTurning = ({ status }: Plan): boolean =>
   status?.['phase'] !== 'Paused' &&

@@ -92,6 +92,9 @@ function accept(world: World, notes: StoredState): Decided | undefined {
   const after = isWhole ? counted : notes;
   const obstacle =
     (isWhole && isStandby && 'the cluster follows spec.source, and has the passwords of that source') ||
+    (world.pods.length === 1 &&
+      !world.template.claim &&
+      'its only member has no PVC, so a restart would lose the data') ||
     (replaces.length === 0 && `Quorate has issued no ${isWhole ? 'credential that it can replace' : 'CA'}`);
   if (obstacle) {
     const message = `${rotationRefused}: ${obstacle}${remainderOf(world, isWhole && !isStandby)}`;
