@@ -7,6 +7,7 @@ import type { Feature } from './feature.ts';
 import { windowOf } from './maintenance/hold.ts';
 import { trialDueMs } from './rollout/trial.ts';
 import { restoreFailedCondition } from './situations/restore-failed.ts';
+import { dataLostCondition } from './situations/start-empty.ts';
 import { sourceFeature } from './source/feature.ts';
 import { versionSupported } from './spec/version-support.ts';
 import { inertCondition } from './status/inert.ts';
@@ -35,6 +36,7 @@ export const features = {
   tls: tlsFeature,
   users: usersFeature,
   retention: { conditions: (_, seen) => returned(seen) },
+  throwAway: { conditions: dataLostCondition },
   inert: { conditions: inertCondition },
   restore: { conditions: restoreFailedCondition },
   backup: backupFeature,

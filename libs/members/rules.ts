@@ -216,6 +216,8 @@ export interface Template {
   pod: PodSpec;
   /** Each member's PVC. Without it, the data is lost with the pod. */
   claim?: PvcSpec | undefined;
+  /** The members have no PVCs by choice, see `withOptionalPvcs`. A member is replaced in place of a new pod. */
+  isThrowAway?: true;
   /** PVCs that fill up are expanded up to this size, see storage/growth.ts. */
   maxSize?: string | undefined;
   /** Each member's PVCs besides `claim`, see volumes/. Name their field in `podFields`. */

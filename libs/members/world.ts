@@ -44,6 +44,8 @@ export interface World<Spec = any, MemberStatus = any, Stored extends StoredStat
   drainable?: string[];
   /** Whether the other members provably hold all data of this one. */
   isReplaceable?(name: string): boolean;
+  /** Why they do not. */
+  whyIrreplaceable?(name: string): string | undefined;
   /** The member that is replaced next for its storage, see departure/storage-move.ts. */
   outgoing?: string;
   /** The member whose successor counts in `template.members`, see storage/surge.ts. */
@@ -89,6 +91,8 @@ export interface Decided {
   isRefused?: boolean;
   /** An edit has caused it, and no repair is possible with that edit. So the last accepted spec is reconciled instead. */
   refusesSpec?: boolean;
+  /** It is blocked by a loss of data that waiting cannot undo. A throw-away cluster starts again empty instead. */
+  isDataLost?: boolean;
   /** It records the first members of a new cluster. */
   bootstraps?: true;
 }
@@ -234,6 +238,16 @@ export interface Member<Value> {
   report: Value | undefined;
   /** @deprecated Use `report`. */
   said?: Value | undefined;
+}
+
+/** Identifies a member's data: the uid of its PVC, or of a pod that has the data in an emptyDir. */
+export const dataUidOf = ({ pod, claim }: Pick<Member<unknown>, 'pod' | 'claim'>): string | undefined =>
+  claim?.uid ?? (pod?.claimName === null ? pod.uid : undefined);
+
+/** In a throw-away cluster: why this pod may have data that the other members lack. */
+export function whyLastCopy(world: World, { name, hasRun }: PodFact): string | undefined {
+  if (!world.template.isThrowAway || !hasRun) return undefined;
+  return world.pods.length === 1 ? 'it is the only member' : world.whyIrreplaceable?.(name);
 }
 
 /** Every member that has a pod or a PVC, sorted by number. */

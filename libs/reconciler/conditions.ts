@@ -213,6 +213,13 @@ export const sharedConditions = {
     meaning:
       'Present with `spec.stopped`. No member runs. On an Upgrade, the reason means that a failure has ended it.',
   },
+  DataLost: {
+    good: 'False',
+    severity: 'notice',
+    titles: { True: 'Lost its data, and started again empty', False: 'Has not lost its data' },
+    meaning:
+      'Present once a cluster with `persistence: false` has started again empty. The message says when it last did, and why.',
+  },
   Returned: {
     good: 'False',
     severity: 'notice',

@@ -17,6 +17,8 @@ export interface Protection<Spec = any> {
   defaultValue(spec: Spec): unknown;
   /** Without it, every cluster of the kind can have the protection. */
   appliesTo?(spec: Spec): boolean;
+  /** It does not apply with `persistence: false`. */
+  needsPvcs?: true;
   /** A new cluster gets the waiver, because the kind's manifests must work with clients that have no credentials. */
   isOffByDefault?: true;
   /** A running cluster cannot get it. */

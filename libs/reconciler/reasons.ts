@@ -171,6 +171,7 @@ export const sharedReasons = {
   'Data loss': {
     AllLost: 'Every pod and PVC is gone. Quorate does not bootstrap an empty cluster in its place.',
     MajorityLost: 'A majority of the voters has lost its data. Quorate adds no members.',
+    StartingEmpty: 'A cluster with `persistence: false` has lost its data, and starts again empty.',
   },
   Scaling: {
     CleaningUp: 'After a scale-out, the older members run `nodetool cleanup`.',

@@ -26,7 +26,9 @@ export function eventsOf(
 ): KubeObject[] {
   const notes = [
     ...stepNotes(decision),
-    ...(after ? [...conditionNotes(before, after), ...lossNotes(before, after)] : []),
+    ...(after
+      ? [...conditionNotes(before, after), ...lossNotes(before, after), ...emptyStartNotes(before, after)]
+      : []),
   ];
   const { apiVersion, kind, metadata } = resource;
   // The decision's time, because records are processed late after an outage.
@@ -117,6 +119,14 @@ function lossNotes(before: WrittenStatus, after: WrittenStatus): Note[] {
   return was?.reason === 'Asynchronous' && last && count > (before.failovers?.count ?? 0)
     ? note(`failover from ${last.from} to ${last.to}: writes that had not been replicated are lost`)
     : [];
+}
+
+/** The condition stays true, and only its message tells of another loss. */
+function emptyStartNotes(before: WrittenStatus, after: WrittenStatus): Note[] {
+  const [was, is] = [before, after].map(({ conditions }) =>
+    conditions?.find(({ type }) => type === 'DataLost'),
+  );
+  return is && was?.message !== is.message ? [{ type: 'Warning', reason: is.type, message: is.message }] : [];
 }
 
 /** Only Available gets an Event when it first appears with its good status. */

@@ -15,6 +15,8 @@ import type { World } from './topology.ts';
 
 /** Why this member must not be replaced now. `undefined` if the other members have all its data. */
 export const whyIrreplaceable: WhyIrreplaceable<World> = (world, name) => {
+  // A replacement that is still streaming has no data of its own. Without a PVC, only a new one can get a corrected spec.
+  if (world.template.isThrowAway && world.notes?.places?.[name]?.replaces) return undefined;
   const others = wantedNames(world).filter((other) => other !== name);
   if (
     others.length === 0 ||

@@ -124,5 +124,5 @@ export const cassandraResource = ownKind({
   plural: 'cassandras',
   description: 'A Cassandra cluster managed by Quorate.',
   spec: cassandraSpec,
-  protections: [protections.encryption, protections.syncedWrites],
+  protections: [protections.encryption, protections.syncedWrites, protections.persistence],
 });

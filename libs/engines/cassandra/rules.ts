@@ -16,6 +16,7 @@ import {
   readinessBy,
   startsListeningOn,
   type Template,
+  withOptionalPvcs,
   withOptions,
   withoutPassword,
 } from '../../sdk/internal/plan.ts';
@@ -68,7 +69,7 @@ export const cassandraRules: Rules<CassandraSpec, CassandraMemberStatus, Start> 
   podFields: ['storage.log', 'racks', 'logging'],
   mostMembers: maxMembers,
   isLoaded: true,
-  template,
+  template: withOptionalPvcs(template),
   process,
   serves: (report) => report.ok,
   isCutOff,

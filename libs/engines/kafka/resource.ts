@@ -140,5 +140,6 @@ export const kafkaResource = ownKind({
     },
     protections.encryption,
     protections.syncedWrites,
+    protections.persistence,
   ],
 });

@@ -15,6 +15,7 @@ import {
   readinessBy,
   startsListeningOn,
   type Template,
+  withOptionalPvcs,
   withoutVoters,
 } from '../../sdk/internal/plan.ts';
 import { versions } from '../versions.ts';
@@ -75,7 +76,7 @@ export const kafkaRules: Rules<KafkaSpec, KafkaMemberStatus, Start> = {
   mostMembers: maxMembers,
   copiesSource: true,
   isLoaded: true,
-  template,
+  template: withOptionalPvcs(template),
   process,
   takes: (text, before) => withoutVoters(text) === withoutVoters(before),
   serves: (report) => report.ok,

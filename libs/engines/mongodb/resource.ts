@@ -137,5 +137,6 @@ export const mongodbResource = ownKind({
     // It always has a password, which its waiver defeats.
     { ...protections.login, isOn: (spec: MongodbSpec) => !spec.allowUnauthenticated },
     protections.encryption,
+    protections.persistence,
   ],
 });

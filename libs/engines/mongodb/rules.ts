@@ -12,6 +12,7 @@ import {
   startsListeningOn,
   type Template,
   withArchive,
+  withOptionalPvcs,
   withOptions,
 } from '../../sdk/internal/plan.ts';
 import { versions } from '../versions.ts';
@@ -59,7 +60,7 @@ export const mongodbRules: Rules<MongodbSpec, MongodbMemberStatus> = {
   sessions: {},
   openedBy: { field: 'spec.allowUnauthenticated', isIn: lacksAccessControl },
   advertisesOnline: true,
-  template,
+  template: withOptionalPvcs(template),
   listed: (report) =>
     report.ok && report.value.set ? [...report.value.set.voters, ...report.value.set.others] : [],
   serves: (report) => report.ok && report.value.isCurrent,

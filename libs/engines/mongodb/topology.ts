@@ -71,7 +71,7 @@ export const isReachable = (member: Member | undefined): member is ReachableMemb
 
 /** The member has an intact PVC, or a scheduled pod. Such a pod keeps the data of a deleted PVC until the pod ends. */
 export const hasData = ({ pod, claim }: Member): boolean =>
-  isKept(claim) || (pod !== undefined && pod.nodeName !== null);
+  isKept(claim) || (pod !== undefined && (pod.nodeName !== null || pod.claimName === null));
 
 /** All members in the replica set config: the voters, and then the non-voters. */
 export const namesIn = (set: SetFact | undefined): string[] => (set ? [...set.voters, ...set.others] : []);

@@ -208,6 +208,7 @@ export const mysqlResource = {
       defaultValue: (spec: MysqlSpec & { externalAccess?: object }) =>
         spec.externalAccess ? {} : { allowPlaintext: true },
     },
+    protections.persistence,
   ]),
   status: memberStatus,
   printerColumns: memberColumns({

@@ -11,6 +11,7 @@ import {
   startsListeningOn,
   type Template,
   withArchive,
+  withOptionalPvcs,
   withOptions,
 } from '../../sdk/internal/plan.ts';
 import { versions } from '../versions.ts';
@@ -82,7 +83,7 @@ export const mysqlRules: Rules<MysqlSpec, MysqlStatus> = {
       ? `has cloned ${report.value.clonedPercent}% of its donor`
       : undefined,
   formerLabels: ({ name }) => ({ 'v1alpha1.mysql.oracle.com/cluster': name }),
-  template,
+  template: withOptionalPvcs(template),
   listed: (report) =>
     report.ok && hasMajority(report.value) ? report.value.group.map(({ name }) => name) : undefined,
   serves: (report) => report.ok && isServing(report.value),

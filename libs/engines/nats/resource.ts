@@ -64,5 +64,6 @@ export const natsResource = ownKind({
     protections.encryption,
     // Earlier versions have no sync_interval.
     { ...protections.syncedWrites, appliesTo: ({ version }: NatsSpec) => !/^2\.\d\./.test(version) },
+    protections.persistence,
   ],
 });

@@ -8,7 +8,9 @@ import {
   pvcFor,
   type Rules,
   script,
+  type Template,
   versions,
+  withOptionalPvcs,
 } from '../../sdk/plan.ts';
 import { binding } from './binding.ts';
 import { configText } from './config.ts';
@@ -90,43 +92,7 @@ export const natsRules: Rules<NatsSpec, Answer<NatsMemberStatus>, Start> = {
   mostMembers: 5,
   copiesSource: true,
   isLoaded: true,
-  template: ({
-    version,
-    image,
-    members,
-    storage,
-    password,
-    backup,
-    pod = {},
-    paused,
-    replaceAfter,
-    ...spec
-  }) => ({
-    settings: {
-      'spec.durability': isStrict(spec),
-      'spec.tls.allowPlaintext': spec.tls?.allowPlaintext,
-      // The start script of an earlier release would ignore the settings, so a pod that merely restarts must not count as updated.
-      'spec.config': configText(spec.config) !== '',
-    },
-    replaceAfter,
-    version,
-    members,
-    backup,
-    pod,
-    paused,
-    ports,
-    // The system account always has a password.
-    password: password ? { ...password, members: true } : { members: 'only' },
-    ...(password && { user: 'app' }),
-    // It also gets the password's version, so that a new password restarts the members.
-    config: { path: spec.config ? 'spec.config' : 'spec.password', text: configText(spec.config) },
-    // Clients switch to TLS when the server asks for it.
-    tlsOption: '',
-    // The image without Alpine has no shell.
-    ...imageFor(image, (tag) => `${tag}-alpine`),
-    ...pvcFor(storage),
-    paths: ownPaths,
-  }),
+  template: withOptionalPvcs(template),
   process: ({ cluster, name, start, template }) => ({
     command: [
       'sh',
@@ -158,3 +124,43 @@ export const natsRules: Rules<NatsSpec, Answer<NatsMemberStatus>, Start> = {
   tie,
   role: (report) => (report.ok ? (report.value.peers ? 'leader' : 'follower') : undefined),
 };
+
+function template({
+  version,
+  image,
+  members,
+  storage,
+  password,
+  backup,
+  pod = {},
+  paused,
+  replaceAfter,
+  ...spec
+}: NatsSpec): Template {
+  return {
+    settings: {
+      'spec.durability': isStrict(spec),
+      'spec.tls.allowPlaintext': spec.tls?.allowPlaintext,
+      // The start script of an earlier release would ignore the settings, so a pod that merely restarts must not count as updated.
+      'spec.config': configText(spec.config) !== '',
+    },
+    replaceAfter,
+    version,
+    members,
+    backup,
+    pod,
+    paused,
+    ports,
+    // The system account always has a password.
+    password: password ? { ...password, members: true } : { members: 'only' },
+    ...(password && { user: 'app' }),
+    // It also gets the password's version, so that a new password restarts the members.
+    config: { path: spec.config ? 'spec.config' : 'spec.password', text: configText(spec.config) },
+    // Clients switch to TLS when the server asks for it.
+    tlsOption: '',
+    // The image without Alpine has no shell.
+    ...imageFor(image, (tag) => `${tag}-alpine`),
+    ...pvcFor(storage),
+    paths: ownPaths,
+  };
+}

@@ -8,6 +8,7 @@ import {
   change,
   configCorrected,
   correctingDown,
+  type Decided,
   deleteMember,
   deletePod,
   ensuringObjects,
@@ -81,6 +82,7 @@ const majorityLost: Situation = {
     const evidence = `the members that still have their data (${pods.length}) are not a majority of the meta group`;
     return {
       message: evidence,
+      isDataLost: true,
       blocked: {
         rule: 'no member is added unless a majority has its data: new members would start without any streams',
         evidence,
@@ -160,7 +162,10 @@ const leaving: Situation = {
  */
 const restartingAfterRestore: Situation = {
   reason: 'StartingAfterLoad',
-  decide({ notes, pods, facts: { loaders, members } }) {
+  decide({ notes, pods, template, resource, facts: { loaders, members } }) {
+    // A restart would drop what was restored.
+    if (template.isThrowAway)
+      return resource.origin && !notes?.formed ? restoreRefused(template.version) : undefined;
     // The pod that has restored the backup.
     const [loader] = loaders?.ok && !notes?.formed ? loaders.value : [];
     const unhealthy = pods.filter(({ name, deleting }) => {
@@ -178,6 +183,16 @@ const restartingAfterRestore: Situation = {
     return { message: `${unhealthy[0]?.name}: ${why}`, steps, requeueAfterMs: 500 };
   },
 };
+
+function restoreRefused(version: string): Decided | undefined {
+  if (!/^2\.(\d|10)\./.test(version)) return undefined;
+  const evidence = `NATS ${version} must restart after a restore, but spec.persistence is false`;
+  const action = 'restore into a cluster with PVCs, or with version 2.11 or later';
+  return {
+    message: evidence,
+    blocked: { rule: 'a pod is not recreated if that would lose its data', evidence, action },
+  };
+}
 
 /** A cause for the status, for each member that has reached JetStream's storage limit. */
 const storeFull = ({ facts }: World<NatsSpec, Answer<NatsMemberStatus>>): Cause[] =>

@@ -18,7 +18,7 @@ const isSingle = ({ notes, spec }: World): boolean => (notes?.seeds || spec.memb
 
 /** Overrides `spec.members` if it would change the mode. */
 export function withCurrentMode<Where extends World>(world: Where): Where {
-  const { rules, template, spec, claims } = world;
+  const { rules, template, spec, claims, pods } = world;
   if (isSingle(world))
     return {
       ...world,
@@ -27,7 +27,13 @@ export function withCurrentMode<Where extends World>(world: Where): Where {
     };
   if (spec.members > 1) return world;
   // The spec asks a cluster for one member, so the cluster keeps its size.
-  return { ...world, template: { ...template, members: Math.max(leastInCluster, claims.length) } };
+  return {
+    ...world,
+    template: {
+      ...template,
+      members: Math.max(leastInCluster, (template.isThrowAway ? pods : claims).length),
+    },
+  };
 }
 
 /**

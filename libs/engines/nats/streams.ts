@@ -22,7 +22,11 @@ export async function observeStreams(
     ({ name, asked }) =>
       asked && name in members && (asked.size !== storage?.size || asked.class !== storage?.class),
   );
-  const isDue = all.some(({ name }) => name === resource?.replace || resource?.disks?.faults[name]);
+  // Without a PVC, any restart or eviction is a replacement.
+  const isDue = all.some(
+    ({ name, claimName }) =>
+      claimName === null || name === resource?.replace || resource?.disks?.faults[name],
+  );
   if (!first || !(isNodeLost || isDue || isOfOtherStorage)) return {};
   const at = (ip: string | null) => connect(ip ?? '', AbortSignal.any([signal, AbortSignal.timeout(1500)]));
   const streams = await answer(async () => {

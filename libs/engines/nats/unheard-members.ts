@@ -66,6 +66,8 @@ export const unheard: Situation<World<NatsSpec, Answer<NatsMemberStatus>>> = {
     // Let missing members return first, which may be enough.
     const isAboutToGo = (each: PodFact) => each.ready && isTerminating(each);
     if (!pod || pods.some(isAboutToGo) || pods.length < wantedNames(world).length) return undefined;
+    // Without a PVC, the restart drops the member's streams.
+    if (world.template.isThrowAway && !world.isReplaceable?.(pod.name)) return undefined;
     const isLed = Object.values(facts.members).some((report) => report.ok && report.value.isLed);
     const evidence = isLed
       ? 'it does not respond to the meta leader'

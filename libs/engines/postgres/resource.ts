@@ -149,5 +149,6 @@ export const postgresResource = ownKind({
     protections.encryption,
     // With two members, every restart of the replica would stop the writes.
     { ...protections.syncedWrites, appliesTo: ({ members = 3 }: PostgresSpec) => members >= 3 },
+    protections.persistence,
   ],
 });

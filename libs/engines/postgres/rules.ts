@@ -13,6 +13,7 @@ import {
   startsListeningOn,
   type Template,
   withArchive,
+  withOptionalPvcs,
   withOptions,
 } from '../../sdk/internal/plan.ts';
 import { versions } from '../versions.ts';
@@ -77,7 +78,7 @@ export const postgresRules: Rules<PostgresSpec, PostgresStatus, Start> = {
     report.ok && report.value.sentPercent
       ? `has sent ${report.value.sentPercent}% of a base backup`
       : undefined,
-  template,
+  template: withOptionalPvcs(template),
   serves: (report) => isMember(report) && (report.value.isPrimary || report.value.isLinked),
   tie,
   role: (report) => (isMember(report) ? (report.value.isPrimary ? roles.primary : roles.replica) : undefined),

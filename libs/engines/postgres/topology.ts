@@ -1,5 +1,6 @@
 import {
   type World as AnyWorld,
+  dataUidOf,
   diskFaultOf,
   isBeforeChange,
   isKept,
@@ -69,8 +70,8 @@ export function serversOf(
   const { present, former, next } = generationsOf(seen);
   const servers = membersOf({ ...seen, ...present });
   const leader = seen.notes?.leader;
-  // The primary is identified by the uid of its PVC. Another PVC with the same name does not have its data.
-  const primary = servers.find(({ claim }) => claim !== undefined && claim.uid === leader?.claim);
+  // The primary is identified by the uid of its volume. Another volume with the same name does not have its data.
+  const primary = leader && servers.find((server) => dataUidOf(server) === leader.claim);
   const replicas = servers.filter((server) => server !== primary);
   return { ...present, servers, primary, replicas, former, successor: membersOf({ ...seen, ...next })[0] };
 }

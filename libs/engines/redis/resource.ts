@@ -164,11 +164,6 @@ export const redisResource = ownKind({
   plural: 'redises',
   description: 'A Redis Cluster, or a single Redis primary with replicas, managed by Quorate.',
   spec: redisSpec,
-  protections: [
-    protections.login,
-    protections.encryption,
-    { ...protections.syncedWrites, appliesTo: (spec: RedisSpec) => spec.persistence !== false },
-    { ...protections.volumes, isOn: (spec: RedisSpec) => spec.persistence !== false },
-  ],
+  protections: [protections.login, protections.encryption, protections.syncedWrites, protections.persistence],
   counted: 'shards',
 });

@@ -63,5 +63,5 @@ export const zookeeperResource = ownKind({
   plural: 'zookeepers',
   description: 'A ZooKeeper ensemble managed by Quorate.',
   spec: zookeeperSpec,
-  protections: [protections.login, protections.encryption],
+  protections: [protections.login, protections.encryption, protections.persistence],
 });

@@ -13,6 +13,7 @@ import {
   readinessBy,
   type Template,
   versions,
+  withOptionalPvcs,
   withoutVoters,
 } from '../../sdk/plan.ts';
 import { whyNoBackup } from './backup/versions.ts';
@@ -51,7 +52,7 @@ export const zookeeperRules: Rules<ZookeeperSpec, ZookeeperMemberStatus, Start> 
   podFields: ['storage.log', 'logging'],
   mostMembers: maxMembers,
   copiesSource: true,
-  template,
+  template: withOptionalPvcs(template),
   process,
   takes: (text, before) => withoutVoters(text) === withoutVoters(before),
   listed: (report) => (report.ok ? report.value.voters : undefined),

@@ -17,6 +17,7 @@ import { podSpecFailed, podSpecProving, podSpecRefused, podSpecTried } from '../
 import { versionFailed } from '../rollout/version.ts';
 import { settingsRefused, type Trial } from '../situations/config-rollback.ts';
 import { lastCopyHeld } from '../situations/pod-repair.ts';
+import { lossRecorded } from '../situations/start-empty.ts';
 import { cutoverDue } from '../source/adoption-pause.ts';
 import { replicationBroken, sourceCheck, sourceRequest } from '../source/plan.ts';
 import { fencing } from '../storage/disk-faults/fence.ts';
@@ -84,6 +85,7 @@ export function arbitrate<Where extends World>({
     as('request', switchoverRequest(world, ofRunbook, operation)) ??
     as('request', sourceRequest(world)) ??
     // 2. Shared repairs.
+    as('repair', mayRepair && lossRecorded(world, ofRunbook)) ??
     as('repair', !world.template.paused && passwordRestored(world)) ??
     as('repair', mayRepair && fencing(world, operation.survives ?? survives)) ??
     as('repair', mayRepair && versionFailed(world)) ??

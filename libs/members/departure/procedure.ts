@@ -79,8 +79,10 @@ export function updateMember<Where extends World, Member extends Participant>(
   if (asLeader) return asLeader;
   const loss = adapter.isCloned?.(world, member) ? undefined : lossBy(world, pod, update);
   if (!loss) return stop(world, adapter, member, why, [step]);
-  const blocked = { ...loss, action: adapter.howToKeepData?.(world) ?? loss.action };
-  return { message: blocked.evidence, about: [name], blocked, requeueAfterMs: requeueMs.whileBlocked };
+  const held = { message: loss.evidence, about: [name], requeueAfterMs: requeueMs.whileBlocked };
+  // The later situations may yet copy its data to the other members. So the user is asked only once the cluster is idle.
+  if (world.template.isThrowAway) return { ...held, blocked: loss, waitsFor: 'user' };
+  return { ...held, blocked: { ...loss, action: adapter.howToKeepData?.(world) ?? loss.action } };
 }
 
 /** Steps 2 to 4 for a member that leaves for good. */

@@ -23,6 +23,8 @@ import { whyNotSpared } from './spare.ts';
 export interface Clearance {
   member: string;
   effect: Effect;
+  /** It drops the data by deleting the pod, so what holds up a restart holds it up too. */
+  isEphemeral?: true;
   state: MemberState;
   isLeader: boolean;
   /** The other members that were not ready. */
@@ -67,7 +69,8 @@ export function whyRefused(world: Assessed, planned: Clearance): string | undefi
     (other) => !planned.unready.includes(other) && sets.some(({ members }) => members.includes(other)),
   );
   if (failed && isReady(now.state)) return `${failed} is no longer ready`;
-  return whyNotSpared(world, member, effect);
+  const asRestart = planned.isEphemeral && whyNotSpared(world, member, 'stops');
+  return asRestart ?? whyNotSpared(world, member, effect);
 }
 
 /**
@@ -101,6 +104,10 @@ const rotationsOf = ({ facts: { password, certificates }, notes }: World): strin
     .flatMap((each) => (each ? String(each) : []))
     .sort();
 
+/** In a throw-away cluster, these steps drop the member's data. A new image restarts only the container. */
+const endsEmptyDir = ({ template }: World, { step }: Step): boolean =>
+  template.isThrowAway === true && ['deletePod', 'fencePod'].includes(step);
+
 /** For each member, the first step that disrupts it, with the worst that the plan does to it. */
 function disruptionsIn(world: World, [reason, decided]: Choice): Map<Step, Clearance> {
   const found = (decided.steps ?? []).flatMap((step) => {
@@ -113,8 +120,12 @@ function disruptionsIn(world: World, [reason, decided]: Choice): Map<Step, Clear
     firsts.map(({ step, member, effect }) => {
       const dropsData = found.some((each) => each.member === member && each.effect === 'dropsData');
       const isRepair = decided.class === 'repair' && effect !== 'switchesOver';
-      const budget = budgetFor(world, reason, member, { isRepair, dropsData });
-      const clearance = clearanceOf(world, member, dropsData ? 'dropsData' : effect);
+      const isEphemeral = found.some((each) => each.member === member && endsEmptyDir(world, each.step));
+      const budget = budgetFor(world, reason, member, { isRepair, dropsData: dropsData || isEphemeral });
+      const clearance: Clearance = {
+        ...clearanceOf(world, member, dropsData || isEphemeral ? 'dropsData' : effect),
+        ...(isEphemeral && { isEphemeral }),
+      };
       const isUnlimited = effect === 'failsOver' || clearance.state === 'down';
       return [step, isUnlimited ? clearance : { ...clearance, budget: { ...budget, nowMs: world.nowMs } }];
     }),
@@ -130,6 +141,9 @@ function budgetFor(
 ): Pick<Charge, 'key' | 'limit'> {
   // Replacements share one counter, because each new member has a new name. A lost zone may need many of them.
   if (dropsData && isRepair) return { key: reason, limit: Math.max(budgets.repair, world.template.members) };
+  // So do the rolling updates of a throw-away cluster.
+  if (dropsData && world.template.isThrowAway)
+    return { key: [reason, ...rotationsOf(world)].join(' '), limit: budgets.other + world.template.members };
   return {
     key: [reason, member, ...rotationsOf(world)].join(' '),
     limit: isRepair ? budgets.repair : budgets.other,

@@ -20,7 +20,7 @@ import type { SharedActions } from '../steps/actions/table.ts';
 import { type Evidence, sharedStep } from '../steps/builder.ts';
 import { deletePod } from '../steps/plan.ts';
 import { isCertificateUrgent, isRestartDueForCa } from '../tls/certificates.ts';
-import { type Decided, pvcOfPod, type Situation, type World } from '../world.ts';
+import { type Decided, pvcOfPod, type Situation, type World, whyLastCopy } from '../world.ts';
 import { canReloadConfig, hasExited, reloadableConfig } from './config-reload.ts';
 import { differingFields, shownField } from './differences.ts';
 import { restartAs } from './image-steps.ts';
@@ -182,15 +182,24 @@ function hasObsoleteRestore(world: World, pod: PodFact): boolean {
 }
 
 /**
- * Why the update would lose the member's data: a PVC that is being deleted survives only as long as its pod. The caller decides
- * whether other members have that data.
+ * Why the update would lose the member's data: an emptyDir, and a PVC that is being deleted, survive only as long as their pod.
+ * For a PVC, the caller decides whether other members have that data.
  */
 export function lossBy(world: World, pod: PodFact, { by, because }: PodUpdate): Blocked | undefined {
   const { name } = pod;
   const claim = pvcOfPod(world, pod);
-  if (by !== 'pod' || !claim || isKept(claim)) return undefined;
+  if (by !== 'pod') return undefined;
+  const rule = 'a pod is not recreated if that would lose its data';
+  const lastCopy = whyLastCopy(world, pod);
+  if (lastCopy)
+    return {
+      rule,
+      evidence: `${because}, but the data of ${name} ends with its pod, and ${lastCopy}`,
+      action: `revert the edit, or give the data a replica on another member. To lose it: kubectl delete pod ${name}`,
+    };
+  if (!claim || isKept(claim)) return undefined;
   return {
-    rule: 'a pod is not recreated if that would lose its data',
+    rule,
     evidence: `${because}, but PVC ${[name, ...(claim.lacks ?? []).slice(0, 1)].join('-')} is being deleted, and disappears when its pod terminates`,
     action: `check that other members have its data, or back it up; then kubectl delete pod ${name}`,
   };
@@ -209,7 +218,8 @@ export function updatePod<Actions extends Record<'setImage' | 'deletePod', unkno
 ): Step {
   const { name, uid } = pod;
   if (by === 'image') return { ...restartAs(world, pod, version, why, evidence), disruptive: true };
-  if (by === 'pod') return { ...deletePod(pod, why, evidence), disruptive: true };
+  const replaced = world.template.isThrowAway ? '; it has no PVC, so a new member replaces it' : '';
+  if (by === 'pod') return { ...deletePod(pod, why + replaced, evidence), disruptive: true };
   const template = templateOf(targetFor(world, pod), pod);
   const args: ResizePod = {
     name,

@@ -211,6 +211,7 @@ export const notBootstrappedWith = <Where extends World>(
       ...stateOf(world),
       ...seedGroups,
       ...beforeBootstrap(notes),
+      ...(template.isThrowAway && { isThrowAway: template.isThrowAway }),
       seeds,
       lastNumber: lastUsedNumber + seeds,
       formed: false,
@@ -233,11 +234,12 @@ export const notBootstrapped: Situation = notBootstrappedWith(({ template }) => 
 /** No member with data remains. */
 export const allLost: Situation = {
   reason: 'AllLost',
-  decide({ notes, pods, claims }) {
+  decide({ notes, pods, claims, template }) {
     if (!notes?.formed || pods.length > 0 || claims.some(isKept)) return undefined;
-    const evidence = 'all pods and PVCs of its members are gone';
+    const evidence = `all pods${template.isThrowAway ? '' : ' and PVCs'} of its members are gone`;
     return {
       message: evidence,
+      isDataLost: true,
       blocked: {
         rule: 'a cluster that had data is never bootstrapped again automatically',
         evidence,

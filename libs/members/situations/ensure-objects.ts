@@ -3,7 +3,8 @@ import type { KubeObject } from '../../kube/object.ts';
 import type { Step } from '../../reconciler/contract.ts';
 import { counted } from '../../reconciler/counted.ts';
 import { addressFor, bindingSecretName } from '../auth/binding.ts';
-import type { OwnedFact, ShapedFact } from '../facts/facts.ts';
+import type { OwnedFact, PodFact, ShapedFact } from '../facts/facts.ts';
+import { leads } from '../facts/nodes.ts';
 import { evictionsAllowed, isTooSmall } from '../gate/spare.ts';
 import { kindName } from '../names.ts';
 import { deleteExternalServices, externalServices, isCertified } from '../network/external-services.ts';
@@ -25,7 +26,7 @@ import { followSpec } from '../storage/growth.ts';
 import { certificateIn } from '../tls/certificates.ts';
 import { publishedFiles } from '../tls/files.ts';
 import { certificateSteps } from '../tls/issuing.ts';
-import { amending, type Decided, highestNumber, type Situation, type World } from '../world.ts';
+import { amending, type Decided, highestNumber, type Situation, type World, whyLastCopy } from '../world.ts';
 import { mayHaveEmptyPassword, whyLoginPending } from './login.ts';
 import { ensurePassword } from './password.ts';
 import { labelledAsServing, withServingLabels } from './serving-labels.ts';
@@ -176,10 +177,21 @@ export type MinAvailable = number | Record<string, number>;
 function byDrainPolicy(world: World, least: number, group?: string): number {
   const policy = world.shared?.drainPolicy;
   const pods = world.pods.filter((pod) => group === undefined || pod.group === group);
+  if (policy !== 'AllowDowntime' && evictionLosesData(world, pods)) return Math.max(least, pods.length);
   // A minimum above the pods is for a member that is missing or being added.
   if (!policy || least > pods.length || !isTooSmall(world, pods)) return least;
   return policy === 'Wait' ? pods.length : pods.length - 1;
 }
+
+/**
+ * In a throw-away cluster an eviction is a replacement. A primary gives up its role first. A single member is left to the engine's
+ * minimum, because no wait would save its data.
+ */
+const evictionLosesData = (world: World, pods: PodFact[]): boolean =>
+  world.pods.length > 1 &&
+  pods.some(
+    (pod) => pod.ready && whyLastCopy(world, pod) && !(world.rules.switchesOver && leads(world, pod)),
+  );
 
 function ensurePdbs(world: World, least: MinAvailable): Step[] {
   const { drainable = [], pods } = world;

@@ -6,6 +6,7 @@ import { snapshotsIn } from '../objects/snapshot-source.ts';
 import { compareVersions } from '../spec/versions.ts';
 import type { Decided, World } from '../world.ts';
 import { asksForLogin } from './login.ts';
+import { persistenceProblem } from './persistence-refused.ts';
 
 /**
  * Validates what the schema of the shared spec fields cannot: whether they suit this engine and this Kubernetes cluster. plan.ts
@@ -14,6 +15,7 @@ import { asksForLogin } from './login.ts';
 
 export function sharedFieldsRefused(world: World): Decided | undefined {
   const [evidence, action] =
+    persistenceProblem(world) ??
     problemOf(world) ??
     world.rules.extraEndpoints?.problem(world) ??
     imageProblem(world) ??

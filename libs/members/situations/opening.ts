@@ -5,6 +5,7 @@ import type { Situation, World } from '../world.ts';
 import { badName, dataFound, originDamaged, paused, predecessorLeft } from './bootstrap.ts';
 import { imageCorrected, podFinished, pvcMissing, specCorrected, versionCorrected } from './pod-repair.ts';
 import { replacing } from './restore-in-place.ts';
+import { startingEmpty } from './start-empty.ts';
 import { stateDamaged, stateLost, stateOutdated } from './state.ts';
 
 /**
@@ -21,9 +22,10 @@ const shared = {
   badName,
   predecessorLeft,
   dataFound,
-  // `spec.stopped`, and a restore in place.
+  // `spec.stopped`, a restore in place, and a throw-away cluster that has lost its data.
   stopped,
   replacing,
+  startingEmpty,
   // Whether the stored state can be trusted.
   notesDamaged: stateDamaged,
   notesLost: stateLost,

@@ -9,7 +9,7 @@ import { formatInert, inertAnnotation, inertParts, parseInert } from '../inert/p
 import { setAsideMs } from '../objects/pvc.ts';
 import { recordState } from '../objects/record-state.ts';
 import { sourceIn } from '../source/pod.ts';
-import { isOpen } from '../state/stored.ts';
+import { isOpen, type StoredState } from '../state/stored.ts';
 import { deletions } from '../steps/deletions.ts';
 import { deletePod } from '../steps/plan.ts';
 import { keepPvc } from '../storage/keep-until.ts';
@@ -31,10 +31,31 @@ import { minKeepMs, undoingRestore } from './undo-restore.ts';
 const keptUntilMs = ({ template, nowMs }: World): number =>
   nowMs + Math.max(minKeepMs, setAsideMs(template.keepAfterDelete));
 
+/** Step 1. */
+export const stopAll = (world: World, why: string): Step[] => [
+  ...ensureServices(world, false),
+  ...deletions({ type: 'budget', objects: world.budgets }, why),
+  ...world.pods.filter(({ deleting }) => !deleting).map((pod) => deletePod(pod, `pod ${pod.name}: ${why}`)),
+];
+
+/** Without seeds the cluster bootstraps again. The times of its backups and drills carry over. */
+export function unbootstrapped(world: World): StoredState {
+  const { backedUpAtMs, schedules, drilledAtMs, version = world.template.version } = world.notes ?? {};
+  return {
+    seeds: 0,
+    lastNumber: highestNumber(world),
+    formed: false,
+    version,
+    backedUpAtMs,
+    ...(schedules && { schedules }),
+    drilledAtMs,
+  };
+}
+
 export const replacing: Situation = {
   reason: 'Replacing',
   decide(world) {
-    const { resource, pods, claims, budgets, template, notes } = world;
+    const { resource, pods, claims, budgets, notes } = world;
     const { replacement } = resource;
     const undoing = undoingRestore(world);
     if (undoing) return undoing;
@@ -58,27 +79,18 @@ export const replacing: Situation = {
         class: 'request',
         about: left.map(({ name }) => name),
         steps: [
-          ...ensureServices(world, false),
-          ...deletions({ type: 'budget', objects: budgets }, why),
-          ...pods.filter(({ deleting }) => !deleting).map((pod) => deletePod(pod, `pod ${pod.name}: ${why}`)),
+          ...stopAll(world, why),
           // A running member still uses its PVC.
           ...(pods.length === 0 ? [...recordReplaced(world), ...claims.map(setAside)] : []),
         ],
         requeueAfterMs: 1000,
       };
     }
-    const { backedUpAtMs, schedules, drilledAtMs, version = template.version } = notes ?? {};
     const source = sourceIn(world);
     const adoption = notes?.source?.adoption;
-    // Step 3. Without seeds the cluster bootstraps again. The times of its backups and drills carry over.
+    // Step 3.
     const reset = {
-      seeds: 0,
-      lastNumber: highestNumber(world),
-      formed: false,
-      version,
-      backedUpAtMs,
-      ...(schedules && { schedules }),
-      drilledAtMs,
+      ...unbootstrapped(world),
       // The cluster counts as promoted, or `spec.source` would make it a new replica.
       ...(source && {
         source: {

@@ -34,9 +34,9 @@ import type { Situation, World } from '../world.ts';
  * cluster whose members join one at a time must form first, and records `notes.loading` to keep clients out instead.
  */
 
-/** A load counts only for these PVCs: before the cluster has formed, a member that loses its PVC restarts empty. */
-const loaderName = ({ cluster, claims }: World): string =>
-  `${cluster.name}-load-${digest(claims.map(({ uid }) => uid)).slice(0, 8)}`;
+/** A load counts only for these volumes: before the cluster has formed, a member that loses its volume restarts empty. */
+const loaderName = ({ cluster, claims, pods, template }: World): string =>
+  `${cluster.name}-load-${digest((template.isThrowAway ? pods : claims).map(({ uid }) => uid)).slice(0, 8)}`;
 
 /** `receiversOf`: the ordinals of the members that clients connect to. */
 export const loadingInto = <Where extends World>(

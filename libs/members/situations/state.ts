@@ -50,7 +50,14 @@ export const stateLost: Situation = {
     // During an upgrade the newer version may never have run, so use the oldest.
     const versions = world.pods.map((pod) => pod.version).filter((found) => found !== '');
     const version = lowestVersion(versions) ?? world.wantedVersion;
-    const lost: StoredState = { seeds: 0, lastNumber: highestNumber(world), formed: true, version };
+    const { isThrowAway } = world.template;
+    const lost: StoredState = {
+      seeds: 0,
+      lastNumber: highestNumber(world),
+      formed: true,
+      version,
+      ...(isThrowAway && { isThrowAway }),
+    };
     const notes = stateOn(world.cluster.name, world.claims) ?? lost;
     const why = `rebuilding the annotation ${stateAnnotation}: it was removed, but the cluster still exists`;
     return { message: why, steps: [recordState(world, notes, why)], requeueAfterMs: 100 };

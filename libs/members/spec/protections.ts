@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import type { Protection } from '../../reconciler/protection.ts';
 import type { ClusterBackup } from './backup.ts';
+import { hasPersistence } from './persistence.ts';
 import type { SourceSpec } from './source.ts';
 
 /** The protections that kinds share. A kind lists its own, and libs/controllers/defaults writes them into each spec. Pure. */
@@ -62,6 +63,7 @@ const syncedWrites: Protection<Asked> = {
   isOn: ({ durability }) => durability === 'strict',
   isDeclined: ({ durability }) => durability === 'default',
   defaultValue: () => 'strict',
+  needsPvcs: true,
 };
 
 const closedPorts: Protection<Asked> = {
@@ -106,6 +108,17 @@ const volumes: Protection<Asked & { storage?: object | undefined }> = {
   isFixed: true,
 };
 
+/** For a kind that has PVCs unless the spec waives them. */
+const persistence: Protection<Asked> = {
+  ...volumes,
+  waiver: {
+    ...volumes.waiver,
+    description:
+      "With false, it is a throw-away cluster: the members have no PVCs, and a member's data is lost with its pod. If the others do not have it, the cluster starts again empty. It is fixed when the cluster is created.",
+  },
+  isOn: hasPersistence,
+};
+
 const encryptedBackups: Protection<Asked> = {
   name: 'backupEncryption',
   risk: 'unencrypted backups',
@@ -146,6 +159,7 @@ export const protections = {
   closedPorts,
   namedClients,
   volumes,
+  persistence,
   encryptedBackups,
   verifiedSource,
 };
@@ -157,7 +171,7 @@ export const isWaived = (protection: Protection, spec: object): boolean =>
   hasWaiver(protection, spec) || protection.isDeclined?.(spec) === true;
 
 export const applies = (protection: Protection, spec: object): boolean =>
-  protection.appliesTo?.(spec) ?? true;
+  (!protection.needsPvcs || hasPersistence(spec)) && (protection.appliesTo?.(spec) ?? true);
 
 /** Adds the waivers to a kind's spec. A spec that asks for a protection and also waives it is invalid. */
 export function withWaivers<Spec extends z.ZodType>(spec: Spec, all: readonly Protection[]): Spec {

@@ -28,6 +28,12 @@ const stateSchema = z.object({
   lastNumber: storedNumber,
   /** Once true, no member ever bootstraps a new cluster. */
   formed: z.boolean(),
+  /** It was bootstrapped with `spec.persistence: false`. */
+  isThrowAway: z.literal(true).optional(),
+  /** When it last lost its data. `isPending`: what is left of it is still being deleted. See situations/start-empty.ts. */
+  dataLoss: z
+    .object({ atMs: z.number(), evidence: z.string(), isPending: z.literal(true).optional() })
+    .optional(),
   /** A logical restore is pending. Clients cannot reach the cluster until it completes. */
   loading: z.literal(true).optional(),
   /** How often the pod that loads a backup has failed for an unknown cause. */
@@ -141,7 +147,13 @@ export const isOpen = (notes: StoredState | undefined): boolean => notes?.formed
 export const formatState = (notes: StoredState): string => sortedJson(notes);
 
 /** What was recorded before the bootstrap, and outlasts it. */
-export const beforeBootstrap = ({ source, copyCheck }: Partial<StoredState> = {}): Partial<StoredState> => ({
+export const beforeBootstrap = ({
+  source,
+  copyCheck,
+  dataLoss,
+  newLogAtMs,
+}: Partial<StoredState> = {}): Partial<StoredState> => ({
   ...(source && { source }),
   ...(copyCheck && { copyCheck }),
+  ...(dataLoss && { dataLoss, newLogAtMs }),
 });

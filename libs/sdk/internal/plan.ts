@@ -155,7 +155,7 @@ export { covers } from '../../members/tls/given.ts';
 export { certificateSteps } from '../../members/tls/issuing.ts';
 export { isKnown, lastModeOf, modeInTime, modesOf } from '../../members/tls/modes.ts';
 export type { ReadSecret } from '../../members/tls/read.ts';
-export { meanwhile, owned, pvcOfPod } from '../../members/world.ts';
+export { dataUidOf, meanwhile, owned, pvcOfPod } from '../../members/world.ts';
 export type { IntegrityCheck, LogBlock, LogPosition } from '../../reconciler/backup.ts';
 export type { CompanionContext } from '../../reconciler/companion.ts';
 export type { ConditionList } from '../../reconciler/conditions.ts';

@@ -42,6 +42,7 @@ export const allLost: Situation<World> = {
     const evidence = `no member that had data has a pod or a PVC${joined.length > 0 ? `: ${joined.join(', ')}` : ''}`;
     return {
       message: evidence,
+      isDataLost: true,
       blocked: {
         rule: 'no member is created after all members with data are lost: the cluster would start empty',
         evidence,

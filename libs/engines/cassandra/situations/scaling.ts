@@ -160,7 +160,8 @@ export const left: Situation<World> = {
     // With this, the deletion asks the peers again when it runs, see steps/index.ts.
     const evidence = { id, others: others.map(({ ip }) => ip) };
     const hasDeadNode = ring.lost.length > 0;
-    const isWanted = !isRackOverfull(world, pod.name);
+    // Without a PVC the restart would drop data that the decommission is about to hand over.
+    const isWanted = !isRackOverfull(world, pod.name) && !world.template.isThrowAway;
     if (
       notes &&
       isResponding &&

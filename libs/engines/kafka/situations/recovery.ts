@@ -54,6 +54,7 @@ export const majorityLost: Situation<World> = {
     const evidence = `${left.length} of ${voters.length} voting controllers still have their data${names && `: ${names}`}`;
     return {
       message: evidence,
+      isDataLost: true,
       blocked: {
         rule: 'no member is added unless a majority of voters has its data: new members could form a quorum without it',
         evidence,

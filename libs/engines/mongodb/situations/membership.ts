@@ -71,6 +71,7 @@ export const majorityLost: Situation<World> = {
     const goOn = `to continue with the data of one member: ${roleCommands(survivors.filter(isReachable), chosen)}`;
     return {
       message: evidence,
+      isDataLost: true,
       about: voters,
       blocked: {
         rule: 'a forced reconfig can lose acknowledged writes, so it is never automatic',

@@ -2,6 +2,7 @@ import {
   type Blocked,
   correctingDown,
   type Decided,
+  dataUidOf,
   labels,
   type PodFact,
   returning,
@@ -138,7 +139,7 @@ function rebootstrapped(world: World, living: Responding[]): Decided | undefined
   const recordedPvcs = { ...leader?.followers, ...(leader && { [leader.name]: leader.claim }) };
   // Any other member has stale data or none. The primary's label counts too: with it, a user accepts a member's data.
   const isCurrent = ({ name, claim, pod }: Responding) =>
-    recordedPvcs[name] === (claim?.uid ?? '') || pod.role === roles.primary;
+    recordedPvcs[name] === (dataUidOf({ claim, pod }) ?? '') || pod.role === roles.primary;
   const best = living.find(({ report }) =>
     living.every((other) => includes(report.has ?? '', other.report.has ?? '')),
   );
@@ -161,5 +162,11 @@ function rebootstrapped(world: World, living: Responding[]): Decided | undefined
         action:
           'compare their gtid_executed, and save what you need. Then delete the PVC and pod of each member to discard',
       };
-  return { message: blocked.evidence, about: [], blocked, requeueAfterMs: 5000 };
+  return {
+    message: blocked.evidence,
+    about: [],
+    blocked,
+    isDataLost: Boolean(best && leader),
+    requeueAfterMs: 5000,
+  };
 }

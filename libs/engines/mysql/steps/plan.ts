@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import {
+  dataUidOf,
   isReadOnly,
   memberHost,
   recordState,
@@ -73,7 +74,7 @@ export function setPrimary(primary: Responding, candidate: Responding, why: stri
   };
 }
 
-const uidOf = ({ claim }: Server): string => claim?.uid ?? '';
+const uidOf = (server: Server): string => dataUidOf(server) ?? '';
 
 /** After a change of the primary, enables the scheduled events that the previous primary ran. */
 export function enableEvents({ primary }: World): Step[] {

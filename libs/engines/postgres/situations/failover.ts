@@ -1,6 +1,7 @@
 import {
   type Blocked,
   type Decided,
+  dataUidOf,
   failoverSteps,
   isAboutToReturn,
   isFrozen,
@@ -372,7 +373,16 @@ function withoutCandidate(world: World, name: string, obstacle: string): Decided
     const isBlocked = blocked && !isAboutToReturn(primary, world.nowMs);
     return { ...chosen, ...(isBlocked && { blocked }), about: [name], requeueAfterMs: 1000 };
   }
-  return chosenManually(world, `primary ${name} and its data are lost, and ${obstacle}`);
+  const chosen = chosenManually(world, `primary ${name} and its data are lost, and ${obstacle}`);
+  return chosen.blocked ? { ...chosen, isDataLost: hasTooFewStandbys(world) } : chosen;
+}
+
+/** `candidatesOf` would find too few even if every synchronous standby that still has its data answered. */
+function hasTooFewStandbys({ notes, replicas }: World): boolean {
+  if (!notes?.leader) return false;
+  const { followers, copies = 0 } = notes.leader;
+  const isLost = (name: string): boolean => !replicas.some((each) => each.name === name && hasReturned(each));
+  return Object.keys(followers).filter(isLost).length >= copies;
 }
 
 /** A manually set role label selects the primary. If the stored state was lost, the existing label does. */
@@ -380,7 +390,7 @@ function chosenManually(world: World, evidence: string): Decided {
   const { servers, notes } = world;
   const [one, ...others] = servers.filter(isResponding).filter(({ pod }) => pod.role === roles.primary);
   // A label on the recorded primary itself is Quorate's own, and no choice of the user.
-  if (one && others.length === 0 && one.claim?.uid !== notes?.leader?.claim) {
+  if (one && others.length === 0 && dataUidOf(one) !== notes?.leader?.claim) {
     const why = `${one.name} is selected as primary by its label ${labels.role}`;
     const steps = recordPrimary(world, leaderAt(one, (notes?.leader?.timeline ?? 0) + 1), why);
     return { message: why, steps, requeueAfterMs: 100 };

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { memberHost, recordState, type Step } from '../../../sdk/internal/plan.ts';
+import { dataUidOf, memberHost, recordState, type Step } from '../../../sdk/internal/plan.ts';
 import { requiresReplica } from '../durability.ts';
 import type { Position, SyncStandbys } from '../facts.ts';
 import { awaitedStandby, fencingStandbys } from '../facts.ts';
@@ -37,9 +37,9 @@ export function recordPrimary(world: World, leader: Leader, why: string): Step[]
 }
 
 /** The stored state of a new primary: no replica is known to have its data yet. */
-export const leaderAt = ({ name, claim }: Server, timeline: number): Leader => ({
-  name,
-  claim: claim?.uid ?? '',
+export const leaderAt = (server: Server, timeline: number): Leader => ({
+  name: server.name,
+  claim: dataUidOf(server) ?? '',
   followers: {},
   timeline,
 });
@@ -169,7 +169,10 @@ export function setSyncStandbys(world: World, primary: Responding, names: string
   const record = ({ count, names: standbys }: SyncStandbys): Step[] => {
     const { copies: _copies, ...rest } = leader;
     if (count === 0) return recordPrimary(world, { ...rest, followers: {} }, why);
-    const uidOf = (name: string) => world.servers.find((server) => server.name === name)?.claim?.uid ?? '';
+    const uidOf = (name: string): string => {
+      const server = world.servers.find((each) => each.name === name);
+      return (server && dataUidOf(server)) ?? '';
+    };
     const followers = Object.fromEntries(
       standbys.map((name) => [name, leader.followers[name] ?? uidOf(name)]),
     );

@@ -94,6 +94,7 @@ const majorityLostWith = (doubtful: number): Situation<World> => ({
         : '';
     return {
       message: evidence,
+      isDataLost: true,
       blocked: {
         rule: 'no member is added unless a majority of voters has its data: new members could form a quorum without it',
         evidence,
