@@ -1417,6 +1417,11 @@ spec:
                 allowUnencrypted:
                   description: Disables TLS for members and clients. Anyone who can capture the traffic can read the data.
                   type: boolean
+                persistence:
+                  description: "With false, it is a throw-away cluster: the members have no PVCs, and a member's data is lost
+                    with its pod. If the others do not have it, the cluster starts again empty. It is fixed
+                    when the cluster is created."
+                  type: boolean
                 allowOpenPorts:
                   description: "Quorate creates no NetworkPolicy: any pod reaches the peer and admin ports."
                   type: boolean

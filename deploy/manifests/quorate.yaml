@@ -2885,6 +2885,11 @@ spec:
                   description: A write is acknowledged before it is synced on more than one member. A power loss or a lost
                     volume can lose it.
                   type: boolean
+                persistence:
+                  description: "With false, it is a throw-away cluster: the members have no PVCs, and a member's data is lost
+                    with its pod. If the others do not have it, the cluster starts again empty. It is fixed
+                    when the cluster is created."
+                  type: boolean
                 allowOpenPorts:
                   description: "Quorate creates no NetworkPolicy: any pod reaches the peer and admin ports."
                   type: boolean
@@ -6872,6 +6877,11 @@ spec:
                   description: A write is acknowledged before it is synced on more than one member. A power loss or a lost
                     volume can lose it.
                   type: boolean
+                persistence:
+                  description: "With false, it is a throw-away cluster: the members have no PVCs, and a member's data is lost
+                    with its pod. If the others do not have it, the cluster starts again empty. It is fixed
+                    when the cluster is created."
+                  type: boolean
                 allowOpenPorts:
                   description: "Quorate creates no NetworkPolicy: any pod reaches the peer and admin ports."
                   type: boolean
@@ -8445,6 +8455,11 @@ spec:
                     - windows
                 allowUnencrypted:
                   description: Disables TLS for members and clients. Anyone who can capture the traffic can read the data.
+                  type: boolean
+                persistence:
+                  description: "With false, it is a throw-away cluster: the members have no PVCs, and a member's data is lost
+                    with its pod. If the others do not have it, the cluster starts again empty. It is fixed
+                    when the cluster is created."
                   type: boolean
                 allowOpenPorts:
                   description: "Quorate creates no NetworkPolicy: any pod reaches the peer and admin ports."
@@ -10805,6 +10820,11 @@ spec:
                 allowUnencrypted:
                   description: Disables TLS for members and clients. Anyone who can capture the traffic can read the data.
                   type: boolean
+                persistence:
+                  description: "With false, it is a throw-away cluster: the members have no PVCs, and a member's data is lost
+                    with its pod. If the others do not have it, the cluster starts again empty. It is fixed
+                    when the cluster is created."
+                  type: boolean
                 allowOpenPorts:
                   description: "Quorate creates no NetworkPolicy: any pod reaches the peer and admin ports."
                   type: boolean
@@ -12271,6 +12291,11 @@ spec:
                 allowWriteLoss:
                   description: A write is acknowledged before it is synced on more than one member. A power loss or a lost
                     volume can lose it.
+                  type: boolean
+                persistence:
+                  description: "With false, it is a throw-away cluster: the members have no PVCs, and a member's data is lost
+                    with its pod. If the others do not have it, the cluster starts again empty. It is fixed
+                    when the cluster is created."
                   type: boolean
                 allowOpenPorts:
                   description: "Quorate creates no NetworkPolicy: any pod reaches the peer and admin ports."
@@ -14256,6 +14281,11 @@ spec:
                 allowWriteLoss:
                   description: A write is acknowledged before it is synced on more than one member. A power loss or a lost
                     volume can lose it.
+                  type: boolean
+                persistence:
+                  description: "With false, it is a throw-away cluster: the members have no PVCs, and a member's data is lost
+                    with its pod. If the others do not have it, the cluster starts again empty. It is fixed
+                    when the cluster is created."
                   type: boolean
                 allowOpenPorts:
                   description: "Quorate creates no NetworkPolicy: any pod reaches the peer and admin ports."
@@ -18803,6 +18833,11 @@ spec:
                   type: boolean
                 allowUnencrypted:
                   description: Disables TLS for members and clients. Anyone who can capture the traffic can read the data.
+                  type: boolean
+                persistence:
+                  description: "With false, it is a throw-away cluster: the members have no PVCs, and a member's data is lost
+                    with its pod. If the others do not have it, the cluster starts again empty. It is fixed
+                    when the cluster is created."
                   type: boolean
                 allowOpenPorts:
                   description: "Quorate creates no NetworkPolicy: any pod reaches the peer and admin ports."

@@ -1,8 +1,17 @@
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
+import * as fc from 'fast-check';
+import { resourceTypeOf } from '../kube/definition.ts';
 import { resourceTypes } from '../kube/object.ts';
-import { isReady } from '../members/testing/faults.ts';
-import { reconciled } from './testing/reconciled.ts';
+import { formatOrigin } from '../members/backup/origin.ts';
+import type { Pod } from '../members/simulator/pod.ts';
+import { collectGarbage, disturbances, drain, isReady } from '../members/testing/faults.ts';
+import { flawedPods } from '../members/testing/flaws.ts';
+import { finishLoaders } from '../members/testing/planned.ts';
+import { origin } from '../members/testing/restored.ts';
+import { forecast } from '../reconciler/forecast.ts';
+import { observeForForecast } from '../reconciler/observe-for-forecast.ts';
+import { applied, reconciled } from './testing/reconciled.ts';
 import type { Simulated } from './testing/simulated.ts';
 
 /** `spec.persistence: false` in the databases that replace a member without its data, in the simulator. */
@@ -52,6 +61,23 @@ async function replaceAll(cluster: Cluster): Promise<void> {
 const restart = (cluster: Cluster): Promise<unknown> =>
   cluster.annotate('restart-at', new Date(cluster.node.nowMs() + 1000).toISOString());
 
+/** What `quorate plan` shows for the resource as it is. */
+async function forecastOf({ engine, key, node, resource }: Cluster) {
+  const context = { key, kube: node.kube, resource: resource(), signal: new AbortController().signal };
+  const observed = await observeForForecast(engine, context, true);
+  const spec = engine.resource.spec.parse(resource()['spec']);
+  return forecast(engine, { ...observed, spec, resource: resource(), nowMs: node.nowMs() });
+}
+
+async function refusalOf(cluster: Cluster): Promise<string> {
+  const { plan } = await cluster.until((decision) => decision.plan?.blocked);
+  return plan?.blocked?.evidence ?? '';
+}
+
+const team = { pod: { env: [{ name: 'TEAM', value: 'shop' }] } };
+
+const faults = ['podDeleted', 'podEvicted', 'podDrained', 'processKilled', 'processFrozen', 'labelsTakenOff'];
+
 for (const name of databases)
   describe(name, () => {
     for (const members of [1, 3])
@@ -98,11 +124,131 @@ for (const name of databases)
       const cluster = await throwAway(name);
       await restart(cluster);
       await replaceAll(cluster);
-      await cluster.edit({ pod: { env: [{ name: 'TEAM', value: 'shop' }] } });
+      await cluster.edit(team);
       await replaceAll(cluster);
       assertIntact(cluster);
       assert.deepEqual([stepsOf(cluster, 'deletePod'), cluster.having('TEAM').length], [6, 3]);
     });
+
+    test('the plan of an edit says that members are replaced, or that the only one is not', async () => {
+      const [three, one] = [await throwAway(name), await throwAway(name, { members: 1 })];
+      await Promise.all([three.edit(team), one.edit(team)]);
+      const { end, steps = [] } = (await forecastOf(three)) ?? {};
+      const replaced = steps.filter(({ why }) => why.endsWith('it has no PVC, so a new member replaces it'));
+      assert.deepEqual([end, replaced.length], ['rests', 3]);
+      assert.match(JSON.stringify(await forecastOf(one)), /it is the only member/);
+    });
+
+    for (const flaw of ['crashing', 'unschedulable'] as const)
+      test(`an edit with which pods are ${flaw} costs one member, and is rolled back`, async () => {
+        const cluster = await throwAway(name);
+        const before = cluster.uids();
+        await cluster.edit({ pod: flawedPods[flaw] });
+        await cluster.until(({ plan }) => {
+          const isWhole = cluster.pods().filter(isReady).length === 3;
+          if (!isWhole) cluster.node.skip(5000);
+          return plan?.reason === 'PodSpecRefused' && plan.blocked && isWhole;
+        });
+        assertIntact(cluster);
+        assert.equal(cluster.uids().filter((uid) => before.includes(uid)).length, 2);
+      });
+
+    test('a new certificate reaches every member', async () => {
+      const cluster = await throwAway(name);
+      cluster.node.skip(65 * 24 * 3_600_000);
+      await cluster.until(({ steps }) => steps.some(({ step }) => step === 'issueCertificate'));
+      cluster.node.skip(600_000);
+      await cluster.rest();
+      cluster.node.skip(30 * 24 * 3_600_000);
+      await cluster.rest();
+      assertIntact(cluster);
+      assert.deepEqual(
+        [cluster.condition('Available'), cluster.condition('Degraded')],
+        ['True Serving', 'False NoHindrance'],
+      );
+    });
+
+    test('one node after the other is drained as fast as the PDB allows', async () => {
+      const cluster = await throwAway(name);
+      for (const node of (cluster.pods() as Pod[]).map(({ spec }) => spec.nodeName ?? '')) {
+        await cluster.until(() => drain(cluster.node, node));
+        cluster.node.machines.restoreAll();
+      }
+      await cluster.rest();
+      assertIntact(cluster);
+    });
+
+    test('it scales out and in', async () => {
+      const cluster = await throwAway(name);
+      for (const members of [5, 3]) {
+        await cluster.edit({ members });
+        await cluster.rest();
+        assertIntact(cluster, members);
+      }
+    });
+
+    test('it starts from a backup, and does not restore it again after losing its data', async () => {
+      const cluster = applied(name, { persistence: false, members: 3 });
+      await cluster.annotate('origin', formatOrigin(origin));
+      await cluster.until(({ plan, steps }) => {
+        finishLoaders(cluster.node);
+        return plan?.reason === 'Healthy' && steps.length === 0;
+      });
+      assertIntact(cluster);
+      assert.equal(
+        cluster.having(origin.folder).length > 0 ||
+          cluster.decisions.some(({ plan }) => plan?.reason === 'Loading'),
+        true,
+      );
+      await cluster.lose();
+      await cluster.until(() => lossOf(cluster));
+      await cluster.rest();
+      assert.deepEqual([cluster.annotation('origin'), cluster.having(origin.folder)], [undefined, []]);
+    });
+
+    test('its deletion leaves nothing', async () => {
+      const { node, engine, resource, pass } = await throwAway(name);
+      const deleted = resource();
+      node.kube.remove(resourceTypeOf(engine.resource), deleted);
+      collectGarbage(node.kube, deleted);
+      await pass();
+      const { pod, claim, service, budget, secret } = resourceTypes;
+      assert.deepEqual([pod, claim, service, budget, secret].flatMap(node.kube.kept), []);
+    });
+
+    test('a change of persistence is refused, and the cluster goes on', async () => {
+      for (const persistence of [false, true]) {
+        const cluster = await throwAway(name, { persistence });
+        const before = cluster.uids();
+        await cluster.edit({ persistence: !persistence });
+        assert.match(await refusalOf(cluster), /persistence is fixed when a cluster is created/);
+        await cluster.edit({ persistence });
+        await cluster.rest();
+        assert.deepEqual(cluster.uids(), before);
+      }
+    });
+
+    test('after random faults and restarts it serves again without a person', () =>
+      fc.assert(
+        fc.asyncProperty(
+          fc.array(fc.tuple(fc.constantFrom(...faults, 'restart'), fc.nat(5), fc.nat(8)), { maxLength: 6 }),
+          async (history) => {
+            const cluster = await throwAway(name);
+            for (const [what, pick, passes] of history) {
+              if (what === 'restart') await restart(cluster);
+              disturbances[what]?.(cluster.node, { what, pick, ticks: passes });
+              for (let count = 0; count < passes; count++) await cluster.pass();
+            }
+            await cluster.rest();
+            assert.equal(cluster.condition('Available'), 'True Serving');
+          },
+        ),
+        {
+          seed: Number(process.env['SEED'] ?? 1),
+          numRuns: Number(process.env['RUNS'] ?? 3),
+          endOnFailure: true,
+        },
+      ));
 
     test('the only member is not restarted', async () => {
       const cluster = await throwAway(name, { members: 1 });
@@ -112,3 +258,82 @@ for (const name of databases)
       assertIntact(cluster, 1);
     });
   });
+
+const backup = { to: { claim: { name: 'backups' } } };
+
+const needingPvcs: [Simulated, object, string][] = [
+  ['postgres', { storage: { class: 'fast' } }, 'the StorageClass in spec.storage'],
+  ['postgres', { storage: { log: { size: '1Gi' } } }, 'spec.storage.log'],
+  ['postgres', { backup: { ...backup, type: 'snapshot' } }, 'the type snapshot in spec.backup'],
+  ['postgres', { source: { host: 'old', secret: 'login' } }, 'spec.source'],
+  [
+    'mysql',
+    { volumeClaimTemplate: { spec: { storageClassName: 'fast' } } },
+    'the StorageClass in spec.volumeClaimTemplate',
+  ],
+  ['kafka', { controllers: { members: 3, storage: { class: 'fast' } } }, 'the StorageClass in spec.storage'],
+  ['mongodb', { storage: { max: '20Gi' } }, 'spec.storage.max'],
+  ['cassandra', { durability: 'strict' }, 'spec.durability: strict'],
+  ['zookeeper', { storage: { keepAfterDelete: '1d' } }, 'spec.storage.keepAfterDelete'],
+  ['nats', { stopped: true }, 'spec.stopped'],
+];
+
+for (const [name, spec, field] of needingPvcs)
+  test(`${name}: ${field} is refused`, async () => {
+    const cluster = applied(name, { persistence: false, ...spec });
+    assert.equal(await refusalOf(cluster), `${field} needs PVCs, but spec.persistence is false`);
+    assert.deepEqual(cluster.pods(), []);
+  });
+
+test('the PVCs of a deleted cluster of the same name are neither adopted nor deleted', async () => {
+  const cluster = await reconciled('postgres');
+  const { kube } = cluster.node;
+  const [type, deleted] = [resourceTypeOf(cluster.engine.resource), cluster.resource()];
+  kube.remove(type, deleted);
+  collectGarbage(kube, deleted);
+  await cluster.pass();
+  kube.put(type, {
+    ...deleted,
+    metadata: { namespace: 'default', name: 'example', uid: 'again' },
+    spec: { persistence: false },
+  });
+  assert.match(await refusalOf(cluster), /has left the PVCs example-1, example-2, example-3/);
+  assert.deepEqual([cluster.pods().length, kube.kept(resourceTypes.claim).length], [0, 3]);
+});
+
+test("Kafka's dedicated controllers have no PVCs either", async () => {
+  const cluster = await throwAway('kafka', { controllers: { members: 3 } });
+  await restart(cluster);
+  await replaceAll(cluster);
+  assertIntact(cluster, 6);
+});
+
+test('a major upgrade of PostgreSQL is refused', async () => {
+  const cluster = await throwAway('postgres', { version: '16.10' });
+  await cluster.edit({ version: '17.12' });
+  assert.match(await refusalOf(cluster), /the members have no PVCs/);
+  assertIntact(cluster);
+});
+
+test('members that cannot spare a copy are neither restarted nor evicted', async () => {
+  const cluster = await throwAway('zookeeper', { members: 2 });
+  await restart(cluster);
+  assert.match(
+    await refusalOf(cluster),
+    /ends with its pod, and the other members do not form a healthy majority/,
+  );
+  for (const node of cluster.node.machines.names()) drain(cluster.node, node);
+  assertIntact(cluster, 2);
+});
+
+test('the log archive of a cluster that has started again empty is a new one', async () => {
+  const cluster = await throwAway('postgres', {
+    backup: { ...backup, schedule: '0 3 1 1 *', continuous: true },
+  });
+  const lifeOf = (): string | undefined => /life\W+(\w+)/.exec(JSON.stringify(cluster.pods()))?.[1];
+  assert.equal(lifeOf(), 'first');
+  await cluster.lose('example-1', 'example-2', 'example-3');
+  await cluster.until(() => lossOf(cluster));
+  await cluster.rest();
+  assert.match(lifeOf() ?? '', /^first\w+$/);
+});

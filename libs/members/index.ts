@@ -42,7 +42,6 @@ export {
 export { loaderLeft, loadingInto } from './situations/restore.ts';
 export { clusterBackup } from './spec/backup.ts';
 export { ownPaths, paused as pausedField, preset, pvcFor, storage } from './spec/fields.ts';
-export { withOptionalPvcs } from './spec/persistence.ts';
 export { podSpec } from './spec/pod.ts';
 export { ownKind } from './spec/resource.ts';
 export type { StoredState } from './state/stored.ts';

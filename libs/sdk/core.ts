@@ -21,6 +21,7 @@ export { createMember } from '../members/provision/member.ts';
 export { plannedUpdate } from '../members/rollout/update.ts';
 export type { Rules, Template } from '../members/rules.ts';
 export { ensuringObjects } from '../members/situations/ensure-objects.ts';
+export { withOptionalPvcs } from '../members/spec/persistence.ts';
 export { protections } from '../members/spec/protections.ts';
 export { ownKind } from '../members/spec/resource.ts';
 export type { SharedStepName } from '../members/steps/builder.ts';

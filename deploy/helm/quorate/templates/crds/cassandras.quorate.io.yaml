@@ -959,6 +959,11 @@ spec:
                   description: A write is acknowledged before it is synced on more than one member. A power loss or a lost
                     volume can lose it.
                   type: boolean
+                persistence:
+                  description: "With false, it is a throw-away cluster: the members have no PVCs, and a member's data is lost
+                    with its pod. If the others do not have it, the cluster starts again empty. It is fixed
+                    when the cluster is created."
+                  type: boolean
                 allowOpenPorts:
                   description: "Quorate creates no NetworkPolicy: any pod reaches the peer and admin ports."
                   type: boolean
