@@ -90,6 +90,19 @@ const isOwn = ({ metadata }: KubeObject) => metadata.name === 'example';
 const conditionOf = ({ plan }: Decision, type: string) =>
   plan?.status?.conditions.find((each) => each.type === type);
 
+for (const name of allSimulated.filter((each) => each !== 'app'))
+  test(`${name}: persistence: false gives up the PVCs and synced writes, and is named as a risk`, async () => {
+    const cluster = clusterOf(name, { persistence: false });
+    const decision = await cluster.settle();
+    const { version: _version, ...spec } = cluster.spec();
+    const { durability: _durability, pod: _pod, ...others } = Object(safe[name]);
+    assert.deepEqual(spec, { ...cluster.manifest, ...others });
+    assert.deepEqual(cluster.kube.kept(resourceTypes.claim), []);
+    assert.match(conditionOf(decision, 'Protected')?.message ?? '', /spec.persistence: no volumes/);
+    assert.ok(Object(decision.plan?.status).risks.includes('no volumes'));
+    assert.deepEqual(replay(cluster.engine, decision), { outcome: 'equal' });
+  });
+
 for (const name of allSimulated) {
   test(`${name}: the shortest manifest is safe, and stays so when it is replaced`, async () => {
     const cluster = clusterOf(name);

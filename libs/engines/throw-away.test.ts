@@ -9,6 +9,7 @@ import { collectGarbage, disturbances, drain, isReady } from '../members/testing
 import { flawedPods } from '../members/testing/flaws.ts';
 import { finishLoaders } from '../members/testing/planned.ts';
 import { origin } from '../members/testing/restored.ts';
+import type { Decision } from '../reconciler/decision.ts';
 import { forecast } from '../reconciler/forecast.ts';
 import { observeForForecast } from '../reconciler/observe-for-forecast.ts';
 import { applied, reconciled } from './testing/reconciled.ts';
@@ -70,8 +71,8 @@ async function forecastOf({ engine, key, node, resource }: Cluster) {
 }
 
 async function refusalOf(cluster: Cluster): Promise<string> {
-  const { plan } = await cluster.until((decision) => decision.plan?.blocked);
-  return plan?.blocked?.evidence ?? '';
+  const blockOf = ({ plan, approval }: Decision) => plan?.blocked ?? approval?.blocked;
+  return blockOf(await cluster.until(blockOf))?.evidence ?? '';
 }
 
 const team = { pod: { env: [{ name: 'TEAM', value: 'shop' }] } };
@@ -189,7 +190,7 @@ for (const name of databases)
 
     test('it starts from a backup, and does not restore it again after losing its data', async () => {
       const cluster = applied(name, { persistence: false, members: 3 });
-      await cluster.annotate('origin', formatOrigin(origin));
+      await cluster.annotate('restored-from', formatOrigin(origin));
       await cluster.until(({ plan, steps }) => {
         finishLoaders(cluster.node);
         return plan?.reason === 'Healthy' && steps.length === 0;
@@ -203,7 +204,7 @@ for (const name of databases)
       await cluster.lose();
       await cluster.until(() => lossOf(cluster));
       await cluster.rest();
-      assert.deepEqual([cluster.annotation('origin'), cluster.having(origin.folder)], [undefined, []]);
+      assert.deepEqual([cluster.annotation('restored-from'), cluster.having(origin.folder)], [undefined, []]);
     });
 
     test('its deletion leaves nothing', async () => {
@@ -336,4 +337,34 @@ test('the log archive of a cluster that has started again empty is a new one', a
   await cluster.until(() => lossOf(cluster));
   await cluster.rest();
   assert.match(lifeOf() ?? '', /^first\w+$/);
+});
+
+test('NATS keeps the member that has the only replica of a stream, and replaces the others', async () => {
+  const cluster = await throwAway('nats');
+  for (const { disk } of cluster.node.running()) disk['soleStreams'] = { orders: 'example-2' };
+  await restart(cluster);
+  assert.match(await refusalOf(cluster), /example-2 ends with its pod, and 1 streams have no replica/);
+  assert.deepEqual(namesOf(cluster).sort(), ['example-2', 'example-4', 'example-5']);
+});
+
+test('NATS 2.10 is not restored, because it would have to restart', async () => {
+  const cluster = applied('nats', { persistence: false, version: '2.10.27' });
+  await cluster.annotate('restored-from', formatOrigin(origin));
+  assert.match(await refusalOf(cluster), /must restart after a restore/);
+  assert.deepEqual(cluster.pods(), []);
+});
+
+test('a backup of the type snapshot is not restored', async () => {
+  const cluster = applied('postgres', { persistence: false });
+  const snapshots = [{ volume: 'data' as const, name: 'of-before', size: '1Gi' }];
+  await cluster.annotate('restored-from', formatOrigin({ ...origin, snapshots }));
+  assert.match(await refusalOf(cluster), /snapshot is restored into PVCs/);
+});
+
+test('Cassandra replaces no member while another has not finished its repair', async () => {
+  const cluster = await throwAway('cassandra');
+  await restart(cluster);
+  await cluster.until(({ plan }) => plan?.reason === 'Repairing');
+  for (const node of cluster.node.machines.names()) drain(cluster.node, node);
+  assert.deepEqual([stepsOf(cluster, 'deletePod'), cluster.pods().filter(isReady).length], [1, 3]);
 });

@@ -84,7 +84,8 @@ export const planBy =
       drainable: drainable(config.world, survives),
       isReplaceable: (name: string) =>
         whyIrreplaceable !== undefined && !whyIrreplaceable(config.world, name),
-      whyIrreplaceable: (name: string) => whyIrreplaceable?.(config.world, name),
+      whyIrreplaceable: (name: string) =>
+        config.world.pods.length === 1 ? 'it is the only member' : whyIrreplaceable?.(config.world, name),
     };
     const conflict = sharedFieldsRefused(world);
     if (conflict) return complete('InvalidSpec', conflict, undefined);

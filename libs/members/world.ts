@@ -245,10 +245,8 @@ export const dataUidOf = ({ pod, claim }: Pick<Member<unknown>, 'pod' | 'claim'>
   claim?.uid ?? (pod?.claimName === null ? pod.uid : undefined);
 
 /** In a throw-away cluster: why this pod may have data that the other members lack. */
-export function whyLastCopy(world: World, { name, hasRun }: PodFact): string | undefined {
-  if (!world.template.isThrowAway || !hasRun) return undefined;
-  return world.pods.length === 1 ? 'it is the only member' : world.whyIrreplaceable?.(name);
-}
+export const whyLastCopy = (world: World, { name, hasRun }: PodFact): string | undefined =>
+  world.template.isThrowAway && hasRun ? world.whyIrreplaceable?.(name) : undefined;
 
 /** Every member that has a pod or a PVC, sorted by number. */
 export function membersOf<Value>(

@@ -172,3 +172,12 @@ test('says once that writes may be lost: after a power loss, and after an asynch
   assert.deepEqual(reasons(status('Asynchronous'), status('SingleCopy', 1)), ['WritesMayBeLost']);
   assert.deepEqual(reasons(status('SyncedOnPrimary'), status('SyncedOnPrimary', 1)), []);
 });
+
+test('each loss of all data gets one Warning', () => {
+  const lost = (message: string): WrittenStatus => ({
+    conditions: conditions(['DataLost', 'True']).conditions?.map((each) => ({ ...each, message })) ?? [],
+  });
+  assert.deepEqual(describe(decided(), {}, lost('at noon')), ['Warning DataLost: at noon']);
+  assert.deepEqual(describe(decided(), lost('at noon'), lost('at noon')), []);
+  assert.deepEqual(describe(decided(), lost('at noon'), lost('at night')), ['Warning DataLost: at night']);
+});

@@ -131,6 +131,28 @@ export const scenarios: Record<string, Scenario> = {
     },
   ],
 
+  /** etcd, Redis and App do without PVCs in ways of their own. */
+  'throw-away'({ name }) {
+    const noPvc = {
+      do: 'expect',
+      command: 'kubectl get pvc --selector quorate.io/cluster=NAME --output json',
+      matches: '"items": \\[\\]',
+    };
+    const isReported = {
+      do: 'expect',
+      command: 'kubectl get RESOURCE --output json',
+      matches: '"reason": "StartingEmpty"',
+    };
+    const steps = [
+      ...onLeader('delete-pod'),
+      ...[quorate('restart KEY --yes'), settle, noPvc],
+      ...[...onLeader('delete-all-pods'), isReported, noPvc],
+    ];
+    return ['etcd', 'redis', 'app'].includes(name)
+      ? []
+      : [{ start: { persistence: false, members: 3 }, steps }];
+  },
+
   /** For the variants of the nodes. Members name each other by address when one leaves. */
   'scale-in'(engine, mode) {
     const { start, steps, ...rest } = smoke(engine, mode);

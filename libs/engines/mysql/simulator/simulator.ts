@@ -296,7 +296,7 @@ export function mysqlSimulator({
       const { disk } = process;
       const version = versionOf(process);
       disk['data'] ??= {
-        id: `server-${++given}`,
+        id: `server-${++given}-${process.name}`,
         writes: [],
         version,
         access: { ...structuredClone(noAccess), tenantDatabases: {} },
