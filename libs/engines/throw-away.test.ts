@@ -3,16 +3,17 @@ import { describe, test } from 'node:test';
 import * as fc from 'fast-check';
 import { resourceTypeOf } from '../kube/definition.ts';
 import { resourceTypes } from '../kube/object.ts';
-import { formatOrigin } from '../members/backup/origin.ts';
+import { formatOrigin, type Origin } from '../members/backup/origin.ts';
 import type { Pod } from '../members/simulator/pod.ts';
 import { collectGarbage, disturbances, drain, isReady } from '../members/testing/faults.ts';
 import { flawedPods } from '../members/testing/flaws.ts';
 import { finishLoaders } from '../members/testing/planned.ts';
-import { origin } from '../members/testing/restored.ts';
-import type { Decision } from '../reconciler/decision.ts';
+import { origin as onPvc } from '../members/testing/restored.ts';
+import { blockedBy } from '../reconciler/decision.ts';
 import { forecast } from '../reconciler/forecast.ts';
 import { observeForForecast } from '../reconciler/observe-for-forecast.ts';
 import { applied, reconciled } from './testing/reconciled.ts';
+import { plans, scenesOf } from './testing/scene.ts';
 import type { Simulated } from './testing/simulated.ts';
 
 /** `spec.persistence: false` in the databases that replace a member without its data, in the simulator. */
@@ -71,9 +72,10 @@ async function forecastOf({ engine, key, node, resource }: Cluster) {
 }
 
 async function refusalOf(cluster: Cluster): Promise<string> {
-  const blockOf = ({ plan, approval }: Decision) => plan?.blocked ?? approval?.blocked;
-  return blockOf(await cluster.until(blockOf))?.evidence ?? '';
+  return blockedBy(await cluster.until(blockedBy))?.evidence ?? '';
 }
+
+const origin = { ...onPvc, to: { s3: { bucket: 'backups' } } } as Origin;
 
 const team = { pod: { env: [{ name: 'TEAM', value: 'shop' }] } };
 
@@ -356,15 +358,22 @@ test('NATS 2.10 is not restored, because it would have to restart', async () => 
 
 test('a backup of the type snapshot is not restored', async () => {
   const cluster = applied('postgres', { persistence: false });
-  const snapshots = [{ volume: 'data' as const, name: 'of-before', size: '1Gi' }];
+  const snapshots = [{ volume: 'data' as const, name: 'of-before', sizeBytes: 0 }];
   await cluster.annotate('restored-from', formatOrigin({ ...origin, snapshots }));
   assert.match(await refusalOf(cluster), /snapshot is restored into PVCs/);
 });
 
-test('Cassandra replaces no member while another has not finished its repair', async () => {
-  const cluster = await throwAway('cassandra');
-  await restart(cluster);
-  await cluster.until(({ plan }) => plan?.reason === 'Repairing');
-  for (const node of cluster.node.machines.names()) drain(cluster.node, node);
-  assert.deepEqual([stepsOf(cluster, 'deletePod'), cluster.pods().filter(isReady).length], [1, 3]);
+test('Cassandra neither restarts nor evicts a member while a replacement has not finished its repair', async () => {
+  const scene = await scenesOf('cassandra', { persistence: false })((each) =>
+    each.after(60_000).set(each.resource, { commands: { restartAtMs: each.nowMs - 1000 } }),
+  )();
+  assert.ok(plans('deletePod')(scene));
+  scene.set(scene.notes.places?.['example-1'], { unrepaired: true }).says(1, { caughtUpAtMs: scene.nowMs });
+  scene.pod(1, { createdAtMs: scene.nowMs });
+  const { reason, blocked, steps } = scene.plan();
+  assert.deepEqual([reason, blocked], ['Repairing', undefined]);
+  assert.deepEqual(
+    steps.map(({ why }) => why),
+    ['PDB example: 3 pods must stay ready during a drain'],
+  );
 });

@@ -135,7 +135,7 @@ export const scenarios: Record<string, Scenario> = {
   'throw-away'({ name }) {
     const noPvc = {
       do: 'expect',
-      command: 'kubectl get pvc --selector quorate.io/cluster=NAME --output json',
+      command: 'kubectl get pvc --selector SELECTOR --output json',
       matches: '"items": \\[\\]',
     };
     const isReported = {

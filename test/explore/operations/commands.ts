@@ -22,6 +22,7 @@ function filledIn({ cluster }: Run, { command = '', member }: Step): string {
   return command
     .replace('KEY', cluster.key)
     .replace('RESOURCE', `${plural}.${group}/${cluster.name}`)
+    .replace('SELECTOR', `quorate.io/engine=${cluster.engine.name},quorate.io/cluster=${cluster.name}`)
     .replace('MEMBER', cluster.member(member)?.metadata.name ?? 'none');
 }
 
