@@ -10,5 +10,6 @@ transitions:
   Unblocked: Normal. `Blocked` became `False`.
   Upgrading: Normal. A version change started.
   UpgradeEnded: Normal. The version change ended.
+  DataLost: Warning. A [throw-away cluster](../operations/throw-away-clusters.md) has lost its data, and starts again empty.
   WritesMayBeLost: Warning. Redis has failed over, or several members lost power before they had synced.
   KubeNotServed: Warning, on a Secret. The Kubernetes cluster that it registers cannot be used.

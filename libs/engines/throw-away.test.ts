@@ -131,6 +131,11 @@ for (const name of databases)
       await replaceAll(cluster);
       assertIntact(cluster);
       assert.deepEqual([stepsOf(cluster, 'deletePod'), cluster.having('TEAM').length], [6, 3]);
+      const planned = cluster.decisions.flatMap(({ plan }) => plan?.steps ?? []);
+      const effects = planned.flatMap(({ step, args }) =>
+        step === 'deletePod' ? Object(args).gate?.effect : [],
+      );
+      assert.deepEqual([...new Set(effects)], ['dropsData']);
     });
 
     test('the plan of an edit says that members are replaced, or that the only one is not', async () => {

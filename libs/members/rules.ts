@@ -216,7 +216,7 @@ export interface Template {
   pod: PodSpec;
   /** Each member's PVC. Without it, the data is lost with the pod. */
   claim?: PvcSpec | undefined;
-  /** The members have no PVCs by choice, see `withOptionalPvcs`. A member is replaced in place of a new pod. */
+  /** The members have no PVCs by choice, see `withOptionalPvcs`. So a member that needs a new pod is replaced. */
   isThrowAway?: true;
   /** PVCs that fill up are expanded up to this size, see storage/growth.ts. */
   maxSize?: string | undefined;
