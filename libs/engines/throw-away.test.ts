@@ -131,10 +131,11 @@ for (const name of databases)
       await replaceAll(cluster);
       assertIntact(cluster);
       assert.deepEqual([stepsOf(cluster, 'deletePod'), cluster.having('TEAM').length], [6, 3]);
-      const planned = cluster.decisions.flatMap(({ plan }) => plan?.steps ?? []);
-      const effects = planned.flatMap(({ step, args }) =>
-        step === 'deletePod' ? Object(args).gate?.effect : [],
-      );
+      // The gate judges the first step that disrupts a member, which may precede the deletion.
+      const effects = cluster.decisions
+        .map(({ plan }) => plan?.steps ?? [])
+        .filter((steps) => steps.some(({ step }) => step === 'deletePod'))
+        .map((steps) => steps.map(({ args }) => Object(args).gate?.effect).find(Boolean));
       assert.deepEqual([...new Set(effects)], ['dropsData']);
     });
 
