@@ -8,6 +8,7 @@ import { windowOf } from './maintenance/hold.ts';
 import { trialDueMs } from './rollout/trial.ts';
 import { rotationDueAtMs } from './rotation/schedule.ts';
 import { restoreFailedCondition } from './situations/restore-failed.ts';
+import { dataLostCondition } from './situations/start-empty.ts';
 import { sourceFeature } from './source/feature.ts';
 import { versionSupported } from './spec/version-support.ts';
 import { inertCondition } from './status/inert.ts';
@@ -37,6 +38,7 @@ export const features = {
   tls: tlsFeature,
   users: usersFeature,
   retention: { conditions: (_, seen) => returned(seen) },
+  throwAway: { conditions: dataLostCondition },
   inert: { conditions: inertCondition },
   restore: { conditions: restoreFailedCondition },
   backup: backupFeature,

@@ -17,6 +17,7 @@ import {
   rotationVariables,
   startsListeningOn,
   type Template,
+  withOptionalPvcs,
   withOptions,
   withoutPassword,
 } from '../../sdk/internal/plan.ts';
@@ -70,7 +71,7 @@ export const cassandraRules: Rules<CassandraSpec, CassandraMemberStatus, Start> 
   podFields: ['storage.log', 'racks', 'logging'],
   mostMembers: maxMembers,
   isLoaded: true,
-  template,
+  template: withOptionalPvcs(template),
   process,
   serves: (report) => report.ok,
   isCutOff,

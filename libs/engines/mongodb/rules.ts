@@ -13,6 +13,7 @@ import {
   startsListeningOn,
   type Template,
   withArchive,
+  withOptionalPvcs,
   withOptions,
 } from '../../sdk/internal/plan.ts';
 import { versions } from '../versions.ts';
@@ -61,7 +62,7 @@ export const mongodbRules: Rules<MongodbSpec, MongodbMemberStatus> = {
   sessions: {},
   openedBy: { field: 'spec.allowUnauthenticated', isIn: lacksAccessControl },
   advertisesOnline: true,
-  template,
+  template: withOptionalPvcs(template),
   listed: (report) =>
     report.ok && report.value.set ? [...report.value.set.voters, ...report.value.set.others] : [],
   serves: (report) => report.ok && report.value.isCurrent,
