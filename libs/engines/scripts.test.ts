@@ -36,11 +36,13 @@ const literals: Record<string, string[]> = {
   'cassandra/pod/start.sh': [
     `cd ${cassandra.dataFolder}\n`,
     `${cassandra.tlsFolder}/tls.key`,
+    `certfile = ${cassandra.tlsFolder}/ca.crt`,
     `cat ${cassandra.commandFile} `,
     `$POD_IP/${cassandra.ports.client}"`,
     `"$6" ${cassandra.ports.snapshots} ${cassandra.tlsPair};`,
     `tell ${leaveMark} `,
   ],
+  'kafka/pod/client.sh': [`localhost:${kafka.ports.client} `, ` ${kafka.dataFolder}/client.properties`],
   'kafka/pod/start.sh': [
     `cd ${kafka.dataFolder}\n`,
     `${kafka.tlsFolder}/tls.crt >${kafka.tlsPair}\n`,
@@ -48,6 +50,7 @@ const literals: Record<string, string[]> = {
     `[ "$zone" != ${noZone} ]`,
     voters,
   ],
+  'mongodb/pod/client.sh': [`${mongodb.tlsFolder}/ca.crt`],
   'mongodb/pod/start.sh': [
     `cd ${mongodb.dataFolder}\n`,
     `${mongodb.tlsFolder}/tls.`,
@@ -112,6 +115,7 @@ const literals: Record<string, string[]> = {
   ],
   'postgres/pod/pre-stop.sh': [postgres.programs, `--username=${ownRole} `],
   'postgres/pod/readiness.sh': [postgres.programs, `as ${ownRole} `, postgresRole, `'${upgradeName}%'`],
+  'redis/pod/client.sh': [`-p ${tlsPort} --tls --cacert ${redis.tlsFolder}/ca.crt`],
   'redis/pod/start.sh': [
     `*'${passwordLine}'*`,
     `-p ${tlsPort} --tls --cacert ${redis.tlsFolder}/ca.crt`,

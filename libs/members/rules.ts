@@ -332,6 +332,14 @@ export interface CompanionProcess {
   resources?: object | undefined;
 }
 
+/** A script that stands in front of the database's client, so that `kubectl exec` needs no options for TLS. */
+export interface ClientWrapper {
+  /** Where it is mounted. The PATH of most images begins with /usr/local/sbin. */
+  paths: string[];
+  /** It ends with scripts/run-wrapped.sh. */
+  script: string;
+}
+
 export interface MemberProcess {
   /** Defaults to the image's command. */
   command?: string[];
@@ -346,6 +354,7 @@ export interface MemberProcess {
   dataFolder: string;
   /** Secrets to mount, by directory. The files follow changes of the Secret. */
   secrets?: Record<string, string>;
+  wrapper?: ClientWrapper;
   /** A program in the pod runs commands that Quorate cannot run remotely, see `commandAnnotation`. */
   takesCommands?: true;
   /** The database is zone-aware. Its start script reads the zone with scripts/read-zone.sh. */

@@ -18,7 +18,7 @@ export const example: Example = {
     ],
     [
       'Write, and read:',
-      `kubectl get secret example-cassandra-app -o jsonpath='{.data.password}' | base64 --decode | kubectl exec -i example-cassandra-1 -- sh -c 'SSL_CERTFILE=/etc/cassandra-tls/ca.crt cqlsh --ssl -u app -p "$(cat)" example-cassandra-client -e "$1"' cql "CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3}; CREATE TABLE shop.orders (id text PRIMARY KEY, what text); INSERT INTO shop.orders (id, what) VALUES ('1', 'a book'); SELECT * FROM shop.orders"`,
+      `kubectl get secret example-cassandra-app -o jsonpath='{.data.password}' | base64 --decode | kubectl exec -i example-cassandra-1 -- sh -c 'cqlsh -u app -p "$(cat)" example-cassandra-client -e "$1"' cql "CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3}; CREATE TABLE shop.orders (id text PRIMARY KEY, what text); INSERT INTO shop.orders (id, what) VALUES ('1', 'a book'); SELECT * FROM shop.orders"`,
     ],
   ],
 };

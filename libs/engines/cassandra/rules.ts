@@ -115,6 +115,12 @@ function groupsOf({ racks, members, pod = {} }: CassandraSpec): Groups | undefin
   return { areCopies: true, wanted, own: Object.fromEntries(own) };
 }
 
+/** See pod/cqlshrc.sh. A history would put the passwords of CREATE ROLE on the volume. */
+const cqlshVariables = [
+  { name: 'HOME', value: `${dataFolder}/conf` },
+  { name: 'CQL_HISTORY', value: '/dev/null' },
+];
+
 function process({ cluster, number, start, template }: NewMember<CassandraSpec, Start>): MemberProcess {
   const { tls, group: rack = 'rack1' } = template;
   const { peers, replaces } = Array.isArray(start) ? { peers: start, replaces: '' } : start;
@@ -135,6 +141,7 @@ function process({ cluster, number, start, template }: NewMember<CassandraSpec, 
         valueFrom: { secretKeyRef: { name: passwordSecretName(cluster.name), key: 'members' } },
       },
       ...loggingVariables(template),
+      ...(tls?.members ? cqlshVariables : []),
     ],
     dataFolder,
     ...(tls?.members && { secrets: { [tlsFolder]: tls.members.files.secret } }),

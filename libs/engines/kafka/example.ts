@@ -1,16 +1,8 @@
 import type { Example } from '../../sdk/internal/plan.ts';
 import { servers } from './local-programs.ts';
 
-const login = [
-  'security.protocol=SASL_SSL',
-  'ssl.truststore.type=PEM',
-  'ssl.truststore.location=/etc/kafka-tls/ca.crt',
-  'sasl.mechanism=SCRAM-SHA-512',
-  `'sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username="app" password="{{.data.password | base64decode}}";'`,
-].join(' ');
-
 const inPod = (program: string, rest: string) =>
-  `kubectl exec -i example-kafka-1 -- /opt/kafka/bin/kafka-console-${program}.sh --bootstrap-server example-kafka-client:9096 --${program}.config /tmp/app.properties --topic greetings ${rest}`;
+  `kubectl exec -i example-kafka-1 -- /opt/kafka/bin/kafka-console-${program}.sh --bootstrap-server example-kafka-client:9092 --topic greetings ${rest}`;
 
 export const example: Example = {
   file: 'kafka.yaml',
@@ -27,8 +19,7 @@ export const example: Example = {
       'kubectl scale kafka example-kafka --replicas=4',
     ],
     [
-      'Log in as the user app, produce a message, and consume it:',
-      `kubectl get secret example-kafka-app -o go-template="$(printf '%s\\n' ${login})" | kubectl exec -i example-kafka-1 -- sh -c 'cat >/tmp/app.properties'`,
+      'Produce a message, and consume it:',
       `echo hello | ${inPod('producer', '--producer-property acks=all')}`,
       inPod('consumer', '--from-beginning --max-messages 1'),
     ],

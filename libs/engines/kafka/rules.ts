@@ -26,6 +26,7 @@ import { anonymousSetting } from './listeners/anonymous.ts';
 import { listenerEndpoints } from './listeners/endpoints.ts';
 import { hasAnonymousClients } from './listeners/spec.ts';
 import { metrics } from './metrics.ts';
+import { clientWrapper, javaHome } from './pod/client.ts';
 import { dataFolder, externalPort, ports, startScript, tlsFolder, tlsPorts } from './pod/start.ts';
 import { isFenced, tie } from './replication.ts';
 import { groups, type KafkaSpec, kafkaResource, maxMembers } from './resource.ts';
@@ -148,6 +149,8 @@ function process({ cluster, number, start, template }: NewMember<KafkaSpec, Star
   // are replaced.
   const peers = [...[...known].map(controller), `${name}.${namespace}.svc:${controllerPort}`];
   const founders = start.includes(number) ? start.map(founder) : [];
+  const usesTls = clientPort === tlsPorts.client;
+  const broker = group === groups.controller ? `${name}.${namespace}.svc` : memberHost(cluster, number);
   return {
     command: [
       ...[
@@ -160,7 +163,8 @@ function process({ cluster, number, start, template }: NewMember<KafkaSpec, Star
       ],
       ...[idOf(`${namespace}/${name}`), peers.join(), founders.join()],
     ],
-    variables: loggingVariables(template),
+    variables: [...loggingVariables(template), ...(usesTls ? [{ name: 'JAVA_HOME', value: javaHome }] : [])],
+    ...(usesTls && clientWrapper(name, namespace, broker)),
     dataFolder,
     learnsZone: true,
     ...(tls?.members && { secrets: { [tlsFolder]: tls.members.files.secret } }),

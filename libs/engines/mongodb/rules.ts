@@ -9,6 +9,7 @@ import {
   pvcFor,
   type Rules,
   readinessBy,
+  script,
   startsListeningOn,
   type Template,
   withArchive,
@@ -109,6 +110,8 @@ function template(spec: MongodbSpec): Template {
   };
 }
 
+const wrapper = { paths: ['/usr/local/sbin/mongosh'], script: script('libs/engines/mongodb/pod/client.sh') };
+
 function process({
   cluster,
   number,
@@ -126,7 +129,7 @@ function process({
       { name: 'POD_IP', valueFrom: { fieldRef: { fieldPath: 'status.podIP' } } },
     ],
     dataFolder,
-    ...(tls?.clients && { secrets: { [tlsFolder]: tls.clients.files.secret } }),
+    ...(tls?.clients && { secrets: { [tlsFolder]: tls.clients.files.secret }, wrapper }),
     restore: ['sh', '-c', restore, 'restore', ...layoutFlags(spec.config)],
     fromSnapshot: [fromSnapshot, ...layoutFlags(spec.config)],
     readinessProbe: readinessBy(listensOn(clientPort)),

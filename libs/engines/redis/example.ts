@@ -13,8 +13,8 @@ export const example: Example = {
     ],
     [
       'Write on one node and read on another; the pod has the password, and -c follows the key to its shard:',
-      'kubectl exec example-redis-1 -- redis-cli --tls --cacert /etc/redis-tls/ca.crt -p 6380 -c set greeting hello',
-      'kubectl exec example-redis-3 -- redis-cli --tls --cacert /etc/redis-tls/ca.crt -p 6380 -c get greeting',
+      'kubectl exec example-redis-1 -- redis-cli -c set greeting hello',
+      'kubectl exec example-redis-3 -- redis-cli -c get greeting',
     ],
     [
       'Spread the keys over four shards:',

@@ -134,6 +134,11 @@ const untilSwitchover = (ask: string): string =>
 
 const startScript = script('libs/engines/redis/pod/start.sh');
 
+const wrapper = {
+  paths: ['redis-cli', 'valkey-cli'].map((program) => `/usr/local/sbin/${program}`),
+  script: script('libs/engines/redis/pod/client.sh'),
+};
+
 const checkScript = script('libs/engines/redis/pod/check-backup.sh');
 
 export const checkBackup = (isInGroup: boolean): string => `is_cluster=${!isInGroup}\n${checkScript}`;
@@ -215,6 +220,7 @@ function process(member: NewMember<RedisSpec, undefined>): MemberProcess {
     ],
     dataFolder: '/data',
     ...(files && { secrets: { [tlsFolder]: files.secret } }),
+    ...(isOnly && { wrapper }),
     ...(spec.sentinel && { companion: sentinelProcess(member, spec.sentinel) }),
     beforeEnd: ['sh', '-c', untilSwitchover(askHealth(files ? withTls : ''))],
     readinessProbe: readinessBy(`${askHealth(files ? withTls : '')} ${isReady}`),

@@ -16,6 +16,7 @@ import type { MemberProcess, Rules, Template } from '../rules.ts';
 import { tlsAnnotation } from '../state/tls.ts';
 import { affinityOf } from './affinity.ts';
 import { companionParts } from './companion.ts';
+import { wrapperParts } from './wrapper.ts';
 
 /** On a pod: the version that it was created with or last changed to. */
 export const versionAnnotation = 'quorate.io/version';
@@ -137,6 +138,7 @@ export function memberPod<Spec, Start>(
     endsWithinSeconds,
     hostAliases,
     companion: companionProcess,
+    wrapper: clientWrapper,
     ...rest
   } = process;
   const { secrets = {}, firstStart, takesCommands: _, learnsZone, hasHostNetwork, ...probes } = rest;
@@ -165,6 +167,7 @@ export function memberPod<Spec, Start>(
   });
   const metrics = metricsParts(rules, template);
   const companion = companionParts(rules, template, companionProcess, ownImage);
+  const wrapper = wrapperParts(clientWrapper);
   const initContainers = [
     ...(security.newOwner === undefined
       ? []
@@ -232,6 +235,7 @@ export function memberPod<Spec, Start>(
         ...(claimName !== undefined && template.members > 1 && { [safeToEvictAnnotation]: 'true' }),
         ...pod.annotations,
         ...security.annotations,
+        ...wrapper.annotations,
         ...groupMark(template.group),
         ...versionAnnotations(rules, version),
         [imageAnnotation]: image,
@@ -288,6 +292,7 @@ export function memberPod<Spec, Start>(
               readOnly: true,
             })),
             ...metrics.mounts,
+            ...wrapper.mounts,
             ...(pod.volumeMounts ?? []),
           ],
         },
@@ -306,6 +311,7 @@ export function memberPod<Spec, Start>(
         ...reported,
         ...companion.volumes,
         ...metrics.volumes,
+        ...wrapper.volumes,
         ...(pod.volumes ?? []),
       ],
     },

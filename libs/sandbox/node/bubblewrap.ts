@@ -28,7 +28,7 @@ const systemFiles = [
   ...['ld.so.cache', 'ld.so.conf', 'ld.so.conf.d', 'alternatives', 'ssl', 'ca-certificates'],
 ];
 
-const searchPath = '/sandbox/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
+const searchPath = '/sandbox/bin:/sandbox/sbin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 
 /**
  * The arguments that run one container: its own mounts, processes, IPC and host name, on the machine's network. The
@@ -41,7 +41,12 @@ export function bubblewrapArguments(box: Box, rootless: boolean): string[] {
     ...(isMapped(box.image, rootless) ? ['--unshare-user', '--uid', id, '--gid', id] : []),
     ...['--unshare-pid', '--as-pid-1', '--unshare-ipc', '--unshare-uts', '--hostname', box.hostname],
     ...['--die-with-parent', '--new-session', '--json-status-fd', '3'],
-    ...['/etc', '/var', '/sandbox', '/sandbox/bin'].flatMap((folder) => ['--perms', '0755', '--dir', folder]),
+    ...['/etc', '/var', '/sandbox', '/sandbox/bin', '/sandbox/sbin'].flatMap((folder) => [
+      '--perms',
+      '0755',
+      '--dir',
+      folder,
+    ]),
     ...systemMounts(box.image),
     ...['--proc', '/proc', '--dev', '/dev', '--tmpfs', '/dev/shm', '--perms', '1777', '--tmpfs', '/tmp'],
     ...['--dir', '/run', '--dir', '/var/tmp', '--dir', '/root'],
@@ -59,7 +64,8 @@ export function bubblewrapArguments(box: Box, rootless: boolean): string[] {
     ...box.mounts.flatMap(({ source, target, readOnly }) => [
       readOnly ? '--ro-bind' : '--bind',
       source,
-      target,
+      // /usr is bound from the machine, so it can get no new mount point. This folder takes the same place on the PATH.
+      target.replace(/^\/usr\/local\/sbin\//, '/sandbox/sbin/'),
     ]),
     ...['--chdir', box.workingDirectory, '--', ...box.command],
   ];

@@ -61,7 +61,7 @@ export interface ProjectedItem {
 export interface FileSource {
   configMap?: { name: string; optional?: boolean; items?: ProjectedItem[] };
   secret?: { name?: string; secretName?: string; optional?: boolean; items?: ProjectedItem[] };
-  downwardAPI?: { items?: { path: string; fieldRef?: { fieldPath: string } }[] };
+  downwardAPI?: { items?: { path: string; fieldRef?: { fieldPath: string }; mode?: number }[] };
 }
 
 export interface VolumeSpec extends FileSource {

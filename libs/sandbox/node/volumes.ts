@@ -65,8 +65,8 @@ function filesOf(pod: KubeObject, volume: VolumeSpec, read: ReadEntries): Map<st
 function sourceFiles(pod: KubeObject, volume: string, source: FileSource, read: ReadEntries) {
   const files = new Map<string, VolumeFile>();
   if (source.downwardAPI) {
-    for (const { path, fieldRef } of source.downwardAPI.items ?? []) {
-      files.set(path, { content: Buffer.from(fieldOf(pod, fieldRef?.fieldPath ?? '')), mode: 0o644 });
+    for (const { path, fieldRef, mode = 0o644 } of source.downwardAPI.items ?? []) {
+      files.set(path, { content: Buffer.from(fieldOf(pod, fieldRef?.fieldPath ?? '')), mode });
     }
     return files;
   }

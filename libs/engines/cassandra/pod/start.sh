@@ -93,6 +93,7 @@ saved_caches_directory: /data/saved_caches
 cdc_raw_directory: $logs/cdc_raw
 YAML
 } >conf/cassandra.yaml
+. libs/engines/cassandra/pod/cqlshrc.sh
 
 # Cassandra reloads the file every ten minutes. If the Secret changes between the two reads, the next call repairs the pair.
 pair() {

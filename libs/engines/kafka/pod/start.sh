@@ -24,6 +24,8 @@ log.dirs=/data/log
 $listener_lines
 ${zone:+broker.rack=$zone}
 CFG
+# For client.sh.
+{ echo security.protocol=SSL; sed -n -E '/^ssl\.(key|trust)store\./p' server.properties; } >client.properties
 
 . libs/engines/kafka/pod/log4j.sh
 

@@ -1,5 +1,6 @@
 import { type Blocked, isAboutToReturn, isKept } from '../../../sdk/internal/plan.ts';
 import { countOf, slotsAtOnce } from '../facts.ts';
+import { clientPort, tlsPort } from '../ports.ts';
 import { claimSlots, forget } from '../steps/plan.ts';
 import {
   canReturn,
@@ -126,7 +127,7 @@ export const disagreeing: RedisSituation = {
     const why = `no node claims ${countOf(ring.free)} slots, from slot ${ring.free[0]?.[0]} on`;
     // More than one batch of a migration may be a shard whose data is gone.
     if (countOf(ring.free) > slotsAtOnce) {
-      const fix = `kubectl exec -it ${first.name} -- redis-cli --cluster fix 127.0.0.1:6379`;
+      const fix = `kubectl exec -it ${first.name} -- redis-cli --cluster fix 127.0.0.1:${first.pod.tls?.members?.isOnly ? tlsPort : clientPort}`;
       return { ...waits, message: `${why}. If this lasts, check for lost keys, then run: ${fix}` };
     }
     return { ...waits, message: why, steps: [claimSlots(ring, why)] };

@@ -1,3 +1,3 @@
 #!/bin/sh
 # As in the image of Kafka.
-exec java -cp '/opt/kafka/libs/*' org.apache.kafka.tools.consumer.ConsoleConsumer "$@"
+exec "${JAVA_HOME:+$JAVA_HOME/bin/}java" -cp '/opt/kafka/libs/*' org.apache.kafka.tools.consumer.ConsoleConsumer "$@"
