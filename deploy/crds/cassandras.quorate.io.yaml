@@ -834,6 +834,13 @@ spec:
                       enum:
                         - Anyone
                         - Namespace
+                    defaultScrapers:
+                      description: Without monitoring.scrapers, only the chart value networkPolicies.scrapers may reach the metrics
+                        port. defaultClients implies it. Quorate sets it in a new cluster, unless
+                        allowAnyScraper is true.
+                      type: string
+                      enum:
+                        - Installation
                     istioAmbient:
                       description: Admits the clients to the tunnel of Istio's ambient mode, and its kubelet probes. The tunnel
                         reaches every port, so add an AuthorizationPolicy.
@@ -865,8 +872,8 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     scrapers:
-                      description: Who may reach the metrics port, as "from" in a NetworkPolicy. With networkPolicy.defaultClients,
-                        the default is the chart value networkPolicies.scrapers. Otherwise anyone may.
+                      description: Who may reach the metrics port, as "from" in a NetworkPolicy. The default is the chart value
+                        networkPolicies.scrapers. With allowAnyScraper or allowOpenPorts, anyone may.
                       minItems: 1
                       type: array
                       items:
@@ -958,6 +965,9 @@ spec:
                   type: boolean
                 allowOpenPorts:
                   description: "Quorate creates no NetworkPolicy: any pod reaches the peer and admin ports."
+                  type: boolean
+                allowAnyScraper:
+                  description: The NetworkPolicy admits any pod to the metrics port.
                   type: boolean
                 allowUnencryptedBackups:
                   description: Allows backups to a bucket without backup.encryption. Anyone with read access to the bucket can

@@ -959,6 +959,13 @@ spec:
                       enum:
                         - Anyone
                         - Namespace
+                    defaultScrapers:
+                      description: Without monitoring.scrapers, only the chart value networkPolicies.scrapers may reach the metrics
+                        port. defaultClients implies it. Quorate sets it in a new cluster, unless
+                        allowAnyScraper is true.
+                      type: string
+                      enum:
+                        - Installation
                     istioAmbient:
                       description: Admits the clients to the tunnel of Istio's ambient mode, and its kubelet probes. The tunnel
                         reaches every port, so add an AuthorizationPolicy.
@@ -990,8 +997,8 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     scrapers:
-                      description: Who may reach the metrics port, as "from" in a NetworkPolicy. With networkPolicy.defaultClients,
-                        the default is the chart value networkPolicies.scrapers. Otherwise anyone may.
+                      description: Who may reach the metrics port, as "from" in a NetworkPolicy. The default is the chart value
+                        networkPolicies.scrapers. With allowAnyScraper or allowOpenPorts, anyone may.
                       minItems: 1
                       type: array
                       items:
@@ -1082,6 +1089,9 @@ spec:
                   type: boolean
                 allowAnyClient:
                   description: The NetworkPolicy admits any pod to the client port, whatever other policies say.
+                  type: boolean
+                allowAnyScraper:
+                  description: The NetworkPolicy admits any pod to the metrics port.
                   type: boolean
                 allowUnencryptedBackups:
                   description: Allows backups to a bucket without backup.encryption. Anyone with read access to the bucket can
@@ -2763,6 +2773,13 @@ spec:
                       enum:
                         - Anyone
                         - Namespace
+                    defaultScrapers:
+                      description: Without monitoring.scrapers, only the chart value networkPolicies.scrapers may reach the metrics
+                        port. defaultClients implies it. Quorate sets it in a new cluster, unless
+                        allowAnyScraper is true.
+                      type: string
+                      enum:
+                        - Installation
                     istioAmbient:
                       description: Admits the clients to the tunnel of Istio's ambient mode, and its kubelet probes. The tunnel
                         reaches every port, so add an AuthorizationPolicy.
@@ -2794,8 +2811,8 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     scrapers:
-                      description: Who may reach the metrics port, as "from" in a NetworkPolicy. With networkPolicy.defaultClients,
-                        the default is the chart value networkPolicies.scrapers. Otherwise anyone may.
+                      description: Who may reach the metrics port, as "from" in a NetworkPolicy. The default is the chart value
+                        networkPolicies.scrapers. With allowAnyScraper or allowOpenPorts, anyone may.
                       minItems: 1
                       type: array
                       items:
@@ -2887,6 +2904,9 @@ spec:
                   type: boolean
                 allowOpenPorts:
                   description: "Quorate creates no NetworkPolicy: any pod reaches the peer and admin ports."
+                  type: boolean
+                allowAnyScraper:
+                  description: The NetworkPolicy admits any pod to the metrics port.
                   type: boolean
                 allowUnencryptedBackups:
                   description: Allows backups to a bucket without backup.encryption. Anyone with read access to the bucket can
@@ -4583,6 +4603,13 @@ spec:
                       enum:
                         - Anyone
                         - Namespace
+                    defaultScrapers:
+                      description: Without monitoring.scrapers, only the chart value networkPolicies.scrapers may reach the metrics
+                        port. defaultClients implies it. Quorate sets it in a new cluster, unless
+                        allowAnyScraper is true.
+                      type: string
+                      enum:
+                        - Installation
                     istioAmbient:
                       description: Admits the clients to the tunnel of Istio's ambient mode, and its kubelet probes. The tunnel
                         reaches every port, so add an AuthorizationPolicy.
@@ -4614,8 +4641,8 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     scrapers:
-                      description: Who may reach the metrics port, as "from" in a NetworkPolicy. With networkPolicy.defaultClients,
-                        the default is the chart value networkPolicies.scrapers. Otherwise anyone may.
+                      description: Who may reach the metrics port, as "from" in a NetworkPolicy. The default is the chart value
+                        networkPolicies.scrapers. With allowAnyScraper or allowOpenPorts, anyone may.
                       minItems: 1
                       type: array
                       items:
@@ -4712,6 +4739,9 @@ spec:
                   type: boolean
                 persistence:
                   description: "With false, the members have no PVCs: the data is lost with their pods."
+                  type: boolean
+                allowAnyScraper:
+                  description: The NetworkPolicy admits any pod to the metrics port.
                   type: boolean
                 allowUnencryptedBackups:
                   description: Allows backups to a bucket without backup.encryption. Anyone with read access to the bucket can
@@ -6770,6 +6800,13 @@ spec:
                       enum:
                         - Anyone
                         - Namespace
+                    defaultScrapers:
+                      description: Without monitoring.scrapers, only the chart value networkPolicies.scrapers may reach the metrics
+                        port. defaultClients implies it. Quorate sets it in a new cluster, unless
+                        allowAnyScraper is true.
+                      type: string
+                      enum:
+                        - Installation
                     istioAmbient:
                       description: Admits the clients to the tunnel of Istio's ambient mode, and its kubelet probes. The tunnel
                         reaches every port, so add an AuthorizationPolicy.
@@ -6801,8 +6838,8 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     scrapers:
-                      description: Who may reach the metrics port, as "from" in a NetworkPolicy. With networkPolicy.defaultClients,
-                        the default is the chart value networkPolicies.scrapers. Otherwise anyone may.
+                      description: Who may reach the metrics port, as "from" in a NetworkPolicy. The default is the chart value
+                        networkPolicies.scrapers. With allowAnyScraper or allowOpenPorts, anyone may.
                       minItems: 1
                       type: array
                       items:
@@ -6874,6 +6911,9 @@ spec:
                   type: boolean
                 allowOpenPorts:
                   description: "Quorate creates no NetworkPolicy: any pod reaches the peer and admin ports."
+                  type: boolean
+                allowAnyScraper:
+                  description: The NetworkPolicy admits any pod to the metrics port.
                   type: boolean
                 allowUnencryptedBackups:
                   description: Allows backups to a bucket without backup.encryption. Anyone with read access to the bucket can
@@ -8351,6 +8391,13 @@ spec:
                       enum:
                         - Anyone
                         - Namespace
+                    defaultScrapers:
+                      description: Without monitoring.scrapers, only the chart value networkPolicies.scrapers may reach the metrics
+                        port. defaultClients implies it. Quorate sets it in a new cluster, unless
+                        allowAnyScraper is true.
+                      type: string
+                      enum:
+                        - Installation
                     istioAmbient:
                       description: Admits the clients to the tunnel of Istio's ambient mode, and its kubelet probes. The tunnel
                         reaches every port, so add an AuthorizationPolicy.
@@ -8382,8 +8429,8 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     scrapers:
-                      description: Who may reach the metrics port, as "from" in a NetworkPolicy. With networkPolicy.defaultClients,
-                        the default is the chart value networkPolicies.scrapers. Otherwise anyone may.
+                      description: Who may reach the metrics port, as "from" in a NetworkPolicy. The default is the chart value
+                        networkPolicies.scrapers. With allowAnyScraper or allowOpenPorts, anyone may.
                       minItems: 1
                       type: array
                       items:
@@ -8448,6 +8495,9 @@ spec:
                   type: boolean
                 allowOpenPorts:
                   description: "Quorate creates no NetworkPolicy: any pod reaches the peer and admin ports."
+                  type: boolean
+                allowAnyScraper:
+                  description: The NetworkPolicy admits any pod to the metrics port.
                   type: boolean
                 allowUnencryptedBackups:
                   description: Allows backups to a bucket without backup.encryption. Anyone with read access to the bucket can
@@ -10687,6 +10737,13 @@ spec:
                       enum:
                         - Anyone
                         - Namespace
+                    defaultScrapers:
+                      description: Without monitoring.scrapers, only the chart value networkPolicies.scrapers may reach the metrics
+                        port. defaultClients implies it. Quorate sets it in a new cluster, unless
+                        allowAnyScraper is true.
+                      type: string
+                      enum:
+                        - Installation
                     istioAmbient:
                       description: Admits the clients to the tunnel of Istio's ambient mode, and its kubelet probes. The tunnel
                         reaches every port, so add an AuthorizationPolicy.
@@ -10718,8 +10775,8 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     scrapers:
-                      description: Who may reach the metrics port, as "from" in a NetworkPolicy. With networkPolicy.defaultClients,
-                        the default is the chart value networkPolicies.scrapers. Otherwise anyone may.
+                      description: Who may reach the metrics port, as "from" in a NetworkPolicy. The default is the chart value
+                        networkPolicies.scrapers. With allowAnyScraper or allowOpenPorts, anyone may.
                       minItems: 1
                       type: array
                       items:
@@ -10807,6 +10864,9 @@ spec:
                   type: boolean
                 allowOpenPorts:
                   description: "Quorate creates no NetworkPolicy: any pod reaches the peer and admin ports."
+                  type: boolean
+                allowAnyScraper:
+                  description: The NetworkPolicy admits any pod to the metrics port.
                   type: boolean
                 allowUnencryptedBackups:
                   description: Allows backups to a bucket without backup.encryption. Anyone with read access to the bucket can
@@ -12147,6 +12207,13 @@ spec:
                       enum:
                         - Anyone
                         - Namespace
+                    defaultScrapers:
+                      description: Without monitoring.scrapers, only the chart value networkPolicies.scrapers may reach the metrics
+                        port. defaultClients implies it. Quorate sets it in a new cluster, unless
+                        allowAnyScraper is true.
+                      type: string
+                      enum:
+                        - Installation
                     istioAmbient:
                       description: Admits the clients to the tunnel of Istio's ambient mode, and its kubelet probes. The tunnel
                         reaches every port, so add an AuthorizationPolicy.
@@ -12178,8 +12245,8 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     scrapers:
-                      description: Who may reach the metrics port, as "from" in a NetworkPolicy. With networkPolicy.defaultClients,
-                        the default is the chart value networkPolicies.scrapers. Otherwise anyone may.
+                      description: Who may reach the metrics port, as "from" in a NetworkPolicy. The default is the chart value
+                        networkPolicies.scrapers. With allowAnyScraper or allowOpenPorts, anyone may.
                       minItems: 1
                       type: array
                       items:
@@ -12274,6 +12341,9 @@ spec:
                   type: boolean
                 allowOpenPorts:
                   description: "Quorate creates no NetworkPolicy: any pod reaches the peer and admin ports."
+                  type: boolean
+                allowAnyScraper:
+                  description: The NetworkPolicy admits any pod to the metrics port.
                   type: boolean
                 allowUnencryptedBackups:
                   description: Allows backups to a bucket without backup.encryption. Anyone with read access to the bucket can
@@ -14135,6 +14205,13 @@ spec:
                       enum:
                         - Anyone
                         - Namespace
+                    defaultScrapers:
+                      description: Without monitoring.scrapers, only the chart value networkPolicies.scrapers may reach the metrics
+                        port. defaultClients implies it. Quorate sets it in a new cluster, unless
+                        allowAnyScraper is true.
+                      type: string
+                      enum:
+                        - Installation
                     istioAmbient:
                       description: Admits the clients to the tunnel of Istio's ambient mode, and its kubelet probes. The tunnel
                         reaches every port, so add an AuthorizationPolicy.
@@ -14166,8 +14243,8 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     scrapers:
-                      description: Who may reach the metrics port, as "from" in a NetworkPolicy. With networkPolicy.defaultClients,
-                        the default is the chart value networkPolicies.scrapers. Otherwise anyone may.
+                      description: Who may reach the metrics port, as "from" in a NetworkPolicy. The default is the chart value
+                        networkPolicies.scrapers. With allowAnyScraper or allowOpenPorts, anyone may.
                       minItems: 1
                       type: array
                       items:
@@ -14259,6 +14336,9 @@ spec:
                   type: boolean
                 allowOpenPorts:
                   description: "Quorate creates no NetworkPolicy: any pod reaches the peer and admin ports."
+                  type: boolean
+                allowAnyScraper:
+                  description: The NetworkPolicy admits any pod to the metrics port.
                   type: boolean
                 allowUnencryptedBackups:
                   description: Allows backups to a bucket without backup.encryption. Anyone with read access to the bucket can
@@ -15845,6 +15925,13 @@ spec:
                       enum:
                         - Anyone
                         - Namespace
+                    defaultScrapers:
+                      description: Without monitoring.scrapers, only the chart value networkPolicies.scrapers may reach the metrics
+                        port. defaultClients implies it. Quorate sets it in a new cluster, unless
+                        allowAnyScraper is true.
+                      type: string
+                      enum:
+                        - Installation
                     istioAmbient:
                       description: Admits the clients to the tunnel of Istio's ambient mode, and its kubelet probes. The tunnel
                         reaches every port, so add an AuthorizationPolicy.
@@ -15876,8 +15963,8 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     scrapers:
-                      description: Who may reach the metrics port, as "from" in a NetworkPolicy. With networkPolicy.defaultClients,
-                        the default is the chart value networkPolicies.scrapers. Otherwise anyone may.
+                      description: Who may reach the metrics port, as "from" in a NetworkPolicy. The default is the chart value
+                        networkPolicies.scrapers. With allowAnyScraper or allowOpenPorts, anyone may.
                       minItems: 1
                       type: array
                       items:
@@ -15949,6 +16036,9 @@ spec:
                   type: boolean
                 allowOpenPorts:
                   description: "Quorate creates no NetworkPolicy: any pod reaches the peer and admin ports."
+                  type: boolean
+                allowAnyScraper:
+                  description: The NetworkPolicy admits any pod to the metrics port.
                   type: boolean
                 allowUnencryptedBackups:
                   description: Allows backups to a bucket without backup.encryption. Anyone with read access to the bucket can
@@ -18683,6 +18773,13 @@ spec:
                       enum:
                         - Anyone
                         - Namespace
+                    defaultScrapers:
+                      description: Without monitoring.scrapers, only the chart value networkPolicies.scrapers may reach the metrics
+                        port. defaultClients implies it. Quorate sets it in a new cluster, unless
+                        allowAnyScraper is true.
+                      type: string
+                      enum:
+                        - Installation
                     istioAmbient:
                       description: Admits the clients to the tunnel of Istio's ambient mode, and its kubelet probes. The tunnel
                         reaches every port, so add an AuthorizationPolicy.
@@ -18714,8 +18811,8 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     scrapers:
-                      description: Who may reach the metrics port, as "from" in a NetworkPolicy. With networkPolicy.defaultClients,
-                        the default is the chart value networkPolicies.scrapers. Otherwise anyone may.
+                      description: Who may reach the metrics port, as "from" in a NetworkPolicy. The default is the chart value
+                        networkPolicies.scrapers. With allowAnyScraper or allowOpenPorts, anyone may.
                       minItems: 1
                       type: array
                       items:
@@ -18806,6 +18903,9 @@ spec:
                   type: boolean
                 allowOpenPorts:
                   description: "Quorate creates no NetworkPolicy: any pod reaches the peer and admin ports."
+                  type: boolean
+                allowAnyScraper:
+                  description: The NetworkPolicy admits any pod to the metrics port.
                   type: boolean
                 allowUnencryptedBackups:
                   description: Allows backups to a bucket without backup.encryption. Anyone with read access to the bucket can

@@ -370,6 +370,20 @@ test("the default policy admits only the installation's scrapers to the metrics"
   assert.partialDeepStrictEqual(admitted(), [{ from }]);
 });
 
+test("a policy of the user's opens the metrics of no new cluster, and closes those of no old one", async () => {
+  const spec = { monitoring: {}, networkPolicy: { clients: [{ podSelector: {} }] } };
+  const [fresh, old] = [clusterOf('postgres', spec), clusterOf('postgres', spec)];
+  const openRules = ({ policy }: typeof old) =>
+    policy().ingress.filter(({ from }: { from?: object }) => !from);
+  await old.asBefore();
+  for (const cluster of [fresh, old]) await cluster.settle();
+  assert.deepEqual(openRules(fresh), []);
+  assert.deepEqual(openRules(old), [{ ports: [{ port: 9187, protocol: 'TCP' }] }]);
+  await old.patch(securingEdit(old.engine, old.spec()));
+  await old.settle();
+  assert.deepEqual(openRules(old), []);
+});
+
 test("the default policy admits the sidecars' ports, and leaves the clients to the namespace's own policies", async () => {
   const sidecars = [{ name: 'proxy', image: 'proxy:1', ports: [{ containerPort: 8404 }] }];
   const cluster = clusterOf('postgres', { pod: { sidecars } });

@@ -7,6 +7,8 @@ export const metrics = {
     image: 'quay.io/prometheus/mysqld-exporter:v0.18.0',
     program: '/bin/mysqld_exporter',
     hasShell: true,
+    // No flag turns off /probe, or the parameter `target` of /metrics.
+    innerPort: 19_104,
     login: {
       passwordVariable: 'MYSQLD_EXPORTER_PASSWORD',
       // The exporter's manual grants SELECT on all data, which these collectors do not need.

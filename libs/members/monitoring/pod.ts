@@ -1,6 +1,6 @@
 import { restrictedContainer } from '../objects/security.ts';
 import type { Rules, Template } from '../rules.ts';
-import { script } from '../scripts/load.ts';
+import { script, withVariables } from '../scripts/load.ts';
 import { type Exporter, type JmxAgent, metricsName, metricsUserOf } from './source.ts';
 
 /** What `spec.monitoring` adds to a member's pod. Pure. */
@@ -24,6 +24,8 @@ export const exporterUid = 65_534;
 const defaultResources = { requests: { cpu: '10m', memory: '32Mi' }, limits: { memory: '256Mi' } };
 
 const keepRunning = script('libs/members/scripts/keep-running.sh');
+const guardExporter = script('libs/members/scripts/guard-exporter.sh');
+const serve = script('libs/members/scripts/serve-metrics.sh');
 const copyAgent = script('libs/members/scripts/copy-jmx-agent.sh');
 const loadAgent = script('libs/members/scripts/load-jmx-agent.sh');
 
@@ -31,15 +33,22 @@ export function metricsParts({ metrics }: Rules, template: Template): MetricsPar
   if (!template.monitoring || !metrics) return nothing;
   const { port, exporter, jmx } = metrics;
   const ports = [{ name: metricsName, containerPort: port }];
-  if (exporter) return { ...nothing, sidecars: [{ ...sidecar(exporter, template), ports }] };
+  if (exporter) return { ...nothing, sidecars: [{ ...sidecar(exporter, port, template), ports }] };
   return { ...nothing, ports, ...(jmx && agentParts(jmx, port, template)) };
 }
 
 export const withPrelude = (command: string[], prelude: string | undefined): string[] =>
   prelude === undefined ? command : command.with(2, `${prelude}\n${command[2]}`);
 
+function sidecarScript({ innerPort }: Exporter, port: number, args: string[]): string {
+  // Such flags set another address or path, TLS or a login, which only the exporter can serve.
+  if (innerPort === undefined || args.some((flag) => flag.startsWith('--web.'))) return keepRunning;
+  const variables = { port: String(port), inner_port: String(innerPort), serve };
+  return withVariables(variables, `${guardExporter}\n${keepRunning}`);
+}
+
 /** It has no probes, because an unready container takes the member out of its Services. */
-function sidecar(exporter: Exporter, template: Template): object {
+function sidecar(exporter: Exporter, port: number, template: Template): object {
   const { image = exporter.image, args = [], resources = defaultResources } = template.monitoring ?? {};
   const { program, hasShell, login } = exporter;
   const user = metricsUserOf(template);
@@ -52,7 +61,7 @@ function sidecar(exporter: Exporter, template: Template): object {
   return {
     name: metricsName,
     image,
-    command: [...(hasShell ? ['sh', '-c', keepRunning, metricsName] : []), program],
+    command: [...(hasShell ? ['sh', '-c', sidecarScript(exporter, port, args), metricsName] : []), program],
     // Flags come before positional arguments.
     args: [...args, ...exporter.args(template)],
     env: [

@@ -18,6 +18,11 @@ export interface Exporter {
   program: string;
   /** The image has `sh`, which then restarts the program, so that its exit leaves the pod ready. */
   hasShell: boolean;
+  /**
+   * It connects to any address that a request names. So it listens on this port of loopback, by `--web.listen-address`, and
+   * BusyBox serves the metrics port. It needs `hasShell`.
+   */
+  innerPort?: number;
   /** If it logs in: the variables that it reads, and the `User.rules` of its user. */
   login?: { userVariable?: string; passwordVariable: string; rights: string[] };
   /** It may skip the verification of the member's certificate: the connection never leaves the pod. */

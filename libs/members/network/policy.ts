@@ -54,7 +54,7 @@ const sidecarPorts = ({ pod: { sidecars = [] } }: Template): number[] =>
 
 function ingressPolicy(world: World, asked: NonNullable<SharedSpec['networkPolicy']>): object {
   const { rules, cluster, template, facts } = world;
-  const { defaultClients, istioAmbient, ingress = [] } = asked;
+  const { defaultClients, defaultScrapers = defaultClients, istioAmbient, ingress = [] } = asked;
   const clients = admittedClients(world);
   const members = { matchLabels: selector(rules, cluster) };
   // Backup, restore, archiver and pooler pods. The members of other clusters are excluded.
@@ -78,7 +78,7 @@ function ingressPolicy(world: World, asked: NonNullable<SharedSpec['networkPolic
     from?.length === 0 ? [] : [{ ports: to, ...(from && { from }) }];
   const extra = rules.extraEndpoints?.ingress(world) ?? [];
   const metricsPort = metricsPortOf(rules, template);
-  const scrapers = template.monitoring?.scrapers ?? (defaultClients && (facts.installation?.scrapers ?? []));
+  const scrapers = template.monitoring?.scrapers ?? (defaultScrapers && (facts.installation?.scrapers ?? []));
   return {
     // The policy also covers the cluster's connection poolers, which would otherwise be a way around `clients`.
     podSelector: {

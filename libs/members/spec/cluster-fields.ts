@@ -28,6 +28,12 @@ const sharedFields = {
         .describe(
           "Without clients: who may reach the client port and the sidecars' ports. While another NetworkPolicy selects the members, only that one admits clients. If unset, anyone may reach the client port.",
         ),
+      defaultScrapers: z
+        .enum(['Installation'])
+        .optional()
+        .describe(
+          'Without monitoring.scrapers, only the chart value networkPolicies.scrapers may reach the metrics port. defaultClients implies it. Quorate sets it in a new cluster, unless allowAnyScraper is true.',
+        ),
       istioAmbient: z
         .boolean()
         .optional()

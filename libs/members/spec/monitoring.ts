@@ -19,7 +19,7 @@ export const monitoring = z
       .min(1)
       .optional()
       .describe(
-        'Who may reach the metrics port, as "from" in a NetworkPolicy. With networkPolicy.defaultClients, the default is the chart value networkPolicies.scrapers. Otherwise anyone may.',
+        'Who may reach the metrics port, as "from" in a NetworkPolicy. The default is the chart value networkPolicies.scrapers. With allowAnyScraper or allowOpenPorts, anyone may.',
       ),
   })
   .optional()

@@ -9,7 +9,8 @@ interface Asked {
   password?: object | undefined;
   tls?: object | undefined;
   durability?: string | undefined;
-  networkPolicy?: { clients?: unknown; defaultClients?: unknown } | undefined;
+  networkPolicy?: { clients?: unknown; defaultClients?: unknown; defaultScrapers?: unknown } | undefined;
+  monitoring?: { scrapers?: unknown } | undefined;
   persistence?: boolean | undefined;
   backup?: ClusterBackup | undefined;
   source?: SourceSpec | undefined;
@@ -92,6 +93,22 @@ const namedClients: Protection<Asked> = {
   appliesTo: ({ networkPolicy }) => networkPolicy !== undefined,
 };
 
+/** For a manifest that has a `networkPolicy` of its own. */
+const namedScrapers: Protection<Asked> = {
+  name: 'scrapers',
+  risk: 'metrics open to all',
+  field: 'networkPolicy.defaultScrapers',
+  waiver: {
+    field: 'allowAnyScraper',
+    value: true,
+    description: 'The NetworkPolicy admits any pod to the metrics port.',
+  },
+  isOn: ({ networkPolicy, monitoring }) =>
+    (monitoring?.scrapers ?? networkPolicy?.defaultScrapers ?? networkPolicy?.defaultClients) !== undefined,
+  defaultValue: () => 'Installation',
+  appliesTo: ({ networkPolicy, monitoring }) => networkPolicy !== undefined && monitoring !== undefined,
+};
+
 const volumes: Protection<Asked & { storage?: object | undefined }> = {
   name: 'volumes',
   risk: 'no volumes',
@@ -145,6 +162,7 @@ export const protections = {
   syncedWrites,
   closedPorts,
   namedClients,
+  namedScrapers,
   volumes,
   encryptedBackups,
   verifiedSource,

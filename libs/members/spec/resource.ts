@@ -32,6 +32,7 @@ export function clusterSpec<Spec extends z.ZodType>(
   const shape: z.ZodRawShape = spec instanceof z.ZodObject ? spec.shape : {};
   const shared = [
     protections.closedPorts,
+    protections.namedScrapers,
     ...('backup' in shape ? [protections.encryptedBackups] : []),
     ...('source' in shape ? [protections.verifiedSource] : []),
   ];

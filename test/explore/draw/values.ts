@@ -173,6 +173,7 @@ export function valuesFor(engine: Engine): Record<string, Values> {
     // It contradicts a field of the start, or of another edit.
     allowUnencrypted: { bad: [true] },
     allowAnyClient: { bad: [true] },
+    allowAnyScraper: { bad: [true] },
     'tls.secret': { bad: ['missing', 'own-tls'] },
     'tls.names': { good: [['db.example.com']], bad: [['not a name']] },
     'tls.allowPlaintext': { good: [true] },
@@ -217,6 +218,7 @@ export function valuesFor(engine: Engine): Record<string, Values> {
     'monitoring.scrapers': anyPod,
     networkPolicy: { good: [null] },
     'networkPolicy.clients': anyPod,
+    'networkPolicy.defaultScrapers': { good: ['Installation'] },
     'networkPolicy.ingress': { good: [[{ ports: [{ port: 9999 }] }]] },
     // Nothing gives a LoadBalancer an address.
     'externalAccess.type': { good: ['NodePort'], bad: ['LoadBalancer'] },
