@@ -182,17 +182,49 @@ test('a cluster counts as protected, and is exposed, only once its members requi
   assert.ok(isExposed());
 });
 
-test("another's NetworkPolicy of that name is neither overwritten nor deleted", async () => {
+const policyNamed = (name: string) => ({
+  apiVersion: 'networking.k8s.io/v1',
+  kind: 'NetworkPolicy',
+  metadata: { namespace: 'default', name, uid: 'theirs' },
+  spec: {},
+});
+
+test("the user's NetworkPolicy with the cluster's name stays, and the cluster gets its own beside it", async () => {
+  const { kube, settle } = await running({});
+  const policies = () => kube.kept(resourceTypes.networkPolicy);
+  const theirs = structuredClone(kube.put(resourceTypes.networkPolicy, policyNamed('example')));
+  await settle({ networkPolicy: {} });
+  assert.deepEqual(
+    policies().map(({ metadata }) => metadata.name),
+    ['example', 'example.ingress'],
+  );
+  await settle({ networkPolicy: undefined });
+  assert.deepEqual(policies(), [theirs]);
+});
+
+test("a NetworkPolicy that an earlier release named after the cluster stays the cluster's only one", async () => {
+  const { kube, settle } = await running({ networkPolicy: {} });
+  const policies = () => kube.kept(resourceTypes.networkPolicy);
+  const own = policies()[0] ?? assert.fail();
+  kube.remove(resourceTypes.networkPolicy, own);
+  kube.put(resourceTypes.networkPolicy, { ...own, metadata: { ...own.metadata, name: 'example' } });
+  await settle({ networkPolicy: { clients: [] } });
+  assert.deepEqual(
+    policies().map(({ metadata, spec }) => [metadata.name, Object(spec).ingress.length]),
+    [['example', 1]],
+  );
+  await settle({ networkPolicy: undefined });
+  assert.deepEqual(policies(), []);
+});
+
+test("another's NetworkPolicy with the name of Quorate's is neither overwritten nor deleted, and the status says so", async () => {
   const { kube, edit, pass, settle } = await running({});
-  const metadata = { namespace: 'default', name: 'example', uid: 'theirs' };
-  kube.put(resourceTypes.networkPolicy, {
-    apiVersion: 'networking.k8s.io/v1',
-    kind: 'NetworkPolicy',
-    metadata,
-    spec: {},
-  });
-  edit({ networkPolicy: {} });
-  assert.equal((await pass()).error?.code, 'NAME_TAKEN');
+  kube.put(resourceTypes.networkPolicy, policyNamed('example.ingress'));
+  edit({ networkPolicy: { clients: [] } });
+  const decision = await pass();
+  assert.equal(decision.error?.code, 'NAME_TAKEN');
+  assert.equal(conditionOf(decision, 'Open')?.status, 'True');
+  assert.match(conditionOf(decision, 'Open')?.message ?? '', /example\.ingress does not belong/);
   await settle({ networkPolicy: undefined });
   assert.deepEqual(kube.kept(resourceTypes.networkPolicy)[0]?.['spec'], {});
 });

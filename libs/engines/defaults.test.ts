@@ -85,7 +85,7 @@ function clusterOf(name: Simulated, more: object = {}) {
   };
 }
 
-const isOwn = ({ metadata }: KubeObject) => metadata.name === 'example';
+const isOwn = ({ metadata }: KubeObject) => metadata.name === 'example.ingress';
 
 const conditionOf = ({ plan }: Decision, type: string) =>
   plan?.status?.conditions.find((each) => each.type === type);

@@ -54,6 +54,9 @@ export function nameProblem(name: string, roles: string[] = []): string | undefi
   return undefined;
 }
 
+/** No cluster's name has a dot, and users give their own policies the name of the cluster. */
+export const ingressPolicyName = (cluster: string): string => `${cluster}.ingress`;
+
 const kindNames: Record<string, string> = {
   claim: 'PVC',
   budget: 'PDB',

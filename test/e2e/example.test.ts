@@ -116,7 +116,7 @@ test('kubectl explain describes every field of the pod policy', async () => {
 test('kubectl describe shows events that read like a log of what was done and why', async () => {
   const wanted = [
     `IssueCertificate certificate ${name}-tls: the members need it for TLS`,
-    `ApplyNetworkPolicy NetworkPolicy ${name}: restricts the peer and admin ports to the members and Quorate`,
+    `ApplyNetworkPolicy NetworkPolicy ${name}.ingress: restricts the peer and admin ports to the members and Quorate`,
     'RecordNotes recording a new cluster of 3 before creating members, so that it is never bootstrapped twice',
     `ApplyService Service ${name}: gives the members their DNS names, and records the last member number`,
     `ApplyService Service ${name}-client: routes clients to the ready members after the bootstrap`,

@@ -290,7 +290,7 @@ if (ofApp)
     const pod = `pod/${copy.pods()[0]?.metadata.name}`;
     const owners = async () => {
       const policies = await Promise.all(
-        [copy.name, `${copy.name}.inert`].map((name) => stage.get('networkpolicy', name)),
+        [`${copy.name}.ingress`, `${copy.name}.inert`].map((name) => stage.get('networkpolicy', name)),
       );
       return policies
         .map((policy) => policy?.metadata.ownerReferences?.map(({ kind }) => kind).join() ?? 'gone')

@@ -48,6 +48,8 @@ export interface Facts<MemberStatus = unknown> {
   installation?: Installation;
   /** Only if the cluster has or had one. `null` if it does not exist. */
   networkPolicy?: Answer<NetworkPolicyFact | null>;
+  /** Its name. Absent if that is the cluster's name, which releases up to 0.5.0 gave it. */
+  networkPolicyName?: string;
   /** With `networkPolicy.defaultClients`: the NetworkPolicies of others that restrict who reaches the members. */
   otherPolicies?: Answer<string[]>;
   /** Likewise, for the NetworkPolicy of an inert copy. */

@@ -46,6 +46,14 @@ export const leavesClientsToOthers = ({ shared, facts: { otherPolicies } }: Worl
   otherPolicies !== undefined &&
   (!otherPolicies.ok || otherPolicies.value.length > 0);
 
+/** The name of the cluster's policy, if that belongs to an object which Quorate has not created. Nothing is then restricted. */
+export function takenPolicyName({ facts, cluster }: World): string | undefined {
+  const present = facts.networkPolicy?.ok ? facts.networkPolicy.value : null;
+  return present && present.ownerUid !== cluster.uid && !present.madeFor
+    ? facts.networkPolicyName
+    : undefined;
+}
+
 const sidecarPorts = ({ pod: { sidecars = [] } }: Template): number[] =>
   sidecars.flatMap((sidecar) => {
     const { ports = [] } = sidecar as { ports?: { containerPort: number }[] };
@@ -143,7 +151,7 @@ export function ensureNetworkPolicy(world: World): Step[] {
   const { facts, cluster, shared } = world;
   // The fact is present only if the cluster has or had a policy.
   if (!facts.networkPolicy) return [];
-  const { name, uid } = cluster;
+  const [{ uid }, name] = [cluster, facts.networkPolicyName ?? cluster.name];
   const present = facts.networkPolicy.ok ? facts.networkPolicy.value : null;
   const step = { subject: name, independent: true } as const;
   if (!shared?.networkPolicy) {
@@ -158,6 +166,8 @@ export function ensureNetworkPolicy(world: World): Step[] {
   }
   // Who is admitted depends on them.
   if (facts.otherPolicies?.ok === false && present) return [];
+  // The policy may exist under either name, and a second one would add to what it admits.
+  if (!facts.networkPolicy.ok) return [];
   const change = policyChange(world, present, {
     name,
     spec: ingressPolicy(world, shared.networkPolicy),

@@ -1,6 +1,6 @@
 import type { Condition, Reason } from '../../reconciler/contract.ts';
 import { keepsPassword } from '../auth/password.ts';
-import { admittedClients, leavesClientsToOthers } from '../network/policy.ts';
+import { admittedClients, leavesClientsToOthers, takenPolicyName } from '../network/policy.ts';
 import { asksForLogin, hasEmptyPassword, isOpened, whyLoginPending } from '../situations/login.ts';
 import type { World } from '../world.ts';
 
@@ -39,6 +39,11 @@ export function openCondition(world: World): Condition[] {
   }
   // An engine without a field for optional authentication has no such condition.
   if (!openedBy && !isEmpty && rules.authField === undefined) return [];
+  const taken = shared?.networkPolicy && takenPolicyName(world);
+  if (taken) {
+    const message = `clients need no password, and NetworkPolicy ${taken} does not belong to this cluster. Rename that policy`;
+    return condition('True', 'NoPassword', message);
+  }
   if (admittedClients(world) && !leavesClientsToOthers(world)) {
     const clients = shared?.networkPolicy?.clients
       ? 'spec.networkPolicy.clients'

@@ -7,6 +7,7 @@ import type { InheritedMetadata } from '../../../reconciler/inherited-metadata.t
 import { bindingSecretName } from '../../auth/binding.ts';
 import { passwordCopyName, passwordSecretName, versionOf } from '../../auth/password.ts';
 import { archiverPodName } from '../../backup/archiving.ts';
+import { ingressPolicyName } from '../../names.ts';
 import { inheritedAnnotation, isMadeFor } from '../../objects/owned.ts';
 import type { Rules } from '../../rules.ts';
 import { caSecretName, ownCertificate } from '../../tls/files.ts';
@@ -36,6 +37,7 @@ async function objectsOf(
   const named: [ResourceType, string][] = [
     ...[...secrets, ownCertificate(name).secret].map((each): [ResourceType, string] => [secret, each]),
     [pod, archiverPodName(name)],
+    [networkPolicy, ingressPolicyName(name)],
     [networkPolicy, name],
   ];
   for (const [type, each] of named) {

@@ -1,11 +1,17 @@
 import { resourceTypeOf } from '../../../kube/definition.ts';
 import { type LabelSelector, type LabelSet, requirementsOf, selects } from '../../../kube/label-selector.ts';
 import { controllerOf, type KubeObject, labels, resourceTypes } from '../../../kube/object.ts';
-import type { ActContext, Answer, ObserveContext, StepAction } from '../../../reconciler/contract.ts';
+import type {
+  ActContext,
+  Answer,
+  ObserveContext,
+  StepAction,
+  StepOutcome,
+} from '../../../reconciler/contract.ts';
 import { answer } from '../../facts/answer.ts';
 import type { Facts, NetworkPolicyFact } from '../../facts/facts.ts';
 import { egressPolicyName } from '../../inert/egress.ts';
-import { memberName } from '../../names.ts';
+import { ingressPolicyName, memberName } from '../../names.ts';
 import { madeForAnnotation } from '../../objects/made-with.ts';
 import { ownLabels } from '../../objects/owned.ts';
 import type { Rules } from '../../rules.ts';
@@ -20,15 +26,28 @@ const policyAnnotation = 'quorate.io/network-policy';
 export async function readNetworkPolicy(
   rules: Rules,
   context: ObserveContext,
-): Promise<Pick<Facts, 'networkPolicy' | 'otherPolicies'>> {
+): Promise<Pick<Facts, 'networkPolicy' | 'networkPolicyName' | 'otherPolicies'>> {
   const { resource } = context;
   const asked = sharedOf(rules.resource.spec, resource?.['spec']).networkPolicy;
   if (!asked && resource?.metadata.annotations?.[policyAnnotation] === undefined) return {};
-  const [networkPolicy, otherPolicies] = await Promise.all([
-    readPolicy(context.key.name, context),
+  const [own, otherPolicies] = await Promise.all([
+    readIngressPolicy(context),
     asked?.defaultClients && answer(() => otherPoliciesOf(rules, context)),
   ]);
-  return { networkPolicy, ...(otherPolicies && { otherPolicies }) };
+  return { ...own, ...(otherPolicies && { otherPolicies }) };
+}
+
+/** A policy that Quorate has created under the cluster's name keeps that name. Any other of that name is the user's. */
+async function readIngressPolicy(
+  context: ObserveContext,
+): Promise<Pick<Facts, 'networkPolicy' | 'networkPolicyName'>> {
+  const networkPolicyName = ingressPolicyName(context.key.name);
+  const networkPolicy = await readPolicy(networkPolicyName, context);
+  if (!networkPolicy.ok || networkPolicy.value) return { networkPolicy, networkPolicyName };
+  const earlier = await readPolicy(context.key.name, context);
+  const { ownerUid, ownerPodUids = [], madeFor } = (earlier.ok && earlier.value) || {};
+  const isOwn = ownerUid === context.resource?.metadata.uid || (madeFor && ownerPodUids.length > 0);
+  return !earlier.ok || isOwn ? { networkPolicy: earlier } : { networkPolicy, networkPolicyName };
 }
 
 async function otherPoliciesOf(
@@ -121,9 +140,12 @@ export const deleteNetworkPolicy =
   (rules: Rules): StepAction<DeleteNetworkPolicy> =>
   async ({ uid }, context: ActContext) => {
     const { key, kube, signal } = context;
-    const policy = await kube.get(resourceTypes.networkPolicy, key.namespace, key.name, signal);
-    const own = policy && controllerOf(policy)?.uid === uid ? policy.metadata.uid : undefined;
-    const outcome = own && (await deleteObject({ type: 'networkPolicy', name: key.name, uid: own }, context));
+    let outcome: StepOutcome | undefined;
+    for (const name of [ingressPolicyName(key.name), key.name]) {
+      const policy = await kube.get(resourceTypes.networkPolicy, key.namespace, name, signal);
+      const own = policy && controllerOf(policy)?.uid === uid ? policy.metadata.uid : undefined;
+      if (own) outcome = await deleteObject({ type: 'networkPolicy', name, uid: own }, context);
+    }
     await mark(rules, uid, null, context);
-    return outcome || { outcome: 'nothing', detail: 'it was already gone' };
+    return outcome ?? { outcome: 'nothing', detail: 'it was already gone' };
   };
