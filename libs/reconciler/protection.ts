@@ -17,6 +17,11 @@ export interface Protection<Spec = any> {
   defaultValue(spec: Spec): unknown;
   /** Without it, every cluster of the kind can have the protection. */
   appliesTo?(spec: Spec): boolean;
+  /**
+   * A boolean `option` within `field` that weakens the protection, and that a default value may set. `strictName` is the key, in what
+   * Quorate stores, for a cluster without it.
+   */
+  relaxation?: { option: string; strictName: string };
   /** A new cluster gets the waiver, because the kind's manifests must work with clients that have no credentials. */
   isOffByDefault?: true;
   /** A running cluster cannot get it. */

@@ -51,6 +51,9 @@ type Fields = Record<string, unknown>;
 const withField = (spec: Fields, field: string, value: unknown): Fields =>
   mergePatch(spec, onlyAt(field.split('.'), value)) as Fields;
 
+const relaxationsOf = (protections: readonly Protection[]) =>
+  protections.flatMap(({ field, relaxation }) => (relaxation ? [{ field, ...relaxation }] : []));
+
 /** Step 1. */
 export const withoutFilled = (spec: Fields, { filled }: Pick<ClusterDefaults, 'filled'>): Fields =>
   Object.entries(filled)
@@ -59,16 +62,19 @@ export const withoutFilled = (spec: Fields, { filled }: Pick<ClusterDefaults, 'f
 
 /** Step 1 for the spec as a user has edited it. `isApplied`: the manifest has this field, so it is the user's, whatever its value. */
 export function ownFields(
+  protections: readonly Protection[],
   spec: Fields,
   { filled }: ClusterDefaults,
   isApplied: (path: string[]) => boolean,
 ): Fields {
   const left = Object.entries(filled).filter(([field]) => !isApplied(field.split('.')));
   const own = withoutFilled(spec, { filled: Object.fromEntries(left) });
-  // An apply merges the manifest's `tls: {}` into Quorate's value.
-  const isMerged =
-    Object(filled['tls']).allowPlaintext && isApplied(['tls']) && !isApplied(['tls', 'allowPlaintext']);
-  return isMerged && own['tls'] ? withField(own, 'tls.allowPlaintext', null) : own;
+  // An apply merges the manifest's value, such as `tls: {}`, into Quorate's, whose relaxation would stay.
+  return relaxationsOf(protections).reduce((rest, { field, option }) => {
+    const path = field.split('.');
+    const isMerged = Object(filled[field])[option] && isApplied(path) && !isApplied([...path, option]);
+    return isMerged && valueAt(rest, path) ? withField(rest, `${field}.${option}`, null) : rest;
+  }, own);
 }
 
 /** Whether the spec leaves it open. */
@@ -101,6 +107,15 @@ export function fill(
   return { spec, filled };
 }
 
+/** For each protection of this spec that can be relaxed, whether it is not. */
+export const strictnessIn = (protections: readonly Protection[], spec: Fields): ProtectionChoices =>
+  Object.fromEntries(
+    relaxationsOf(protections).flatMap(({ field, option, strictName }) => {
+      const value = valueAt(spec, field.split('.'));
+      return value === undefined ? [] : [[strictName, !Object(value)[option]]];
+    }),
+  );
+
 /** The protections that a cluster with this complete spec has. One that does not apply counts as what it would be if it did. */
 export const choicesIn = (
   protections: readonly Protection[],
@@ -113,12 +128,16 @@ export const choicesIn = (
       each.isOn(spec) || !(isWaived(each, spec) || off.includes(each.name)),
     ]),
   ),
-  ...(spec['tls'] !== undefined && { tlsOnly: !Object(spec['tls']).allowPlaintext }),
+  ...strictnessIn(protections, spec),
 });
 
-/** The values that follow from those choices. Clients without TLS must not be locked out, nor admitted. */
-export const valuesFor = ({ tlsOnly }: ProtectionChoices = {}): Fields =>
-  tlsOnly === undefined ? {} : { tls: tlsOnly ? {} : { allowPlaintext: true } };
+/** The values that follow from those choices. The clients that need a relaxation must not be locked out, nor admitted. */
+export const valuesFor = (protections: readonly Protection[], choices: ProtectionChoices = {}): Fields =>
+  Object.fromEntries(
+    relaxationsOf(protections)
+      .filter(({ strictName }) => strictName in choices)
+      .map(({ field, option, strictName }) => [field, choices[strictName] ? {} : { [option]: true }]),
+  );
 
 /** Those that the clients, the bucket or the source of another database may lack. */
 const ofSurroundings = ['login', 'tls', 'backupEncryption', 'sourceTls'];

@@ -11,7 +11,16 @@ import { sortedJson } from '../../reconciler/digest.ts';
 import { protectionsAnnotation } from '../../reconciler/protection.ts';
 import { exceededLimit } from '../../reconciler/spec-limits.ts';
 import { appliedFieldsOf, awaitsPreset } from '../preset/observe.ts';
-import { choicesIn, defaultsAnnotation, fill, formatDefaults, ownFields, withoutFilled } from './complete.ts';
+import {
+  choicesIn,
+  defaultsAnnotation,
+  fill,
+  formatDefaults,
+  ownFields,
+  strictnessIn,
+  valuesFor,
+  withoutFilled,
+} from './complete.ts';
 import { type Inheritance, inheritanceOf, objectsOf } from './inherit.ts';
 
 /** Completes a cluster's spec and its accepted spec together. So the write is no edit, and needs no approval. */
@@ -87,13 +96,16 @@ function completeSpecs(
   const off = inherited.off.filter(
     (name) => !protections.some((each) => each.name === name && each.isOn(chosen)),
   );
-  // A default may admit plaintext clients, but not where they have been refused.
-  const tlsOnly = accepted?.['tls'] && !Object(accepted['tls']).allowPlaintext ? { tls: {} } : {};
-  const defaults = { off, filled: { ...tlsOnly, ...inherited.filled } };
+  // A default value may have a relaxation, but not where the cluster has done without it.
+  const strict = Object.entries(strictnessIn(protections, accepted ?? {})).filter(([, isStrict]) => isStrict);
+  const defaults = {
+    off,
+    filled: { ...valuesFor(protections, Object.fromEntries(strict)), ...inherited.filled },
+  };
   const version = versionFor(database, inherited, chosen);
   const { spec, filled } = fill(
     protections,
-    ownFields(given, inherited, appliedFieldsOf(resource)),
+    ownFields(protections, given, inherited, appliedFieldsOf(resource)),
     defaults,
     version,
   );

@@ -54,7 +54,7 @@ export async function inheritanceOf(
     isRunning = false,
   ) => ({
     off: lackedProtections(names, had),
-    filled: recorded?.filled ?? valuesFor(had),
+    filled: recorded?.filled ?? valuesFor(protections, had),
     version,
     isRunning,
   });

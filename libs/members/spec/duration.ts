@@ -4,21 +4,20 @@ import { z } from 'zod';
 
 const unitsMs = { s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000, w: 604_800_000 };
 
-const written = /^(0|[1-9][0-9]{0,5}[smhdw])$/;
+const pattern = '0|[1-9][0-9]{0,5}[smhdw]';
+
+const written = RegExp(`^(${pattern})$`);
 
 const error = 'must be a duration in s, m, h, d or w, e.g. 12h or 2w; or 0';
 
-export const duration = z.union(
-  [z.number().int().min(0, error).max(0, error), z.string().regex(written, error)],
-  { error },
-);
+const zeroOr = (text: RegExp, message: string) =>
+  z.union([z.number().int().min(0, message).max(0, message), z.string().regex(text, message)], {
+    error: message,
+  });
 
-export const durationOrForever = z.union(
-  [z.number().int().min(0).max(0), z.string().regex(/^(forever|0|[1-9][0-9]{0,5}[smhdw])$/)],
-  {
-    error: `${error}; or forever`,
-  },
-);
+export const duration = zeroOr(written, error);
+
+export const durationOrForever = zeroOr(RegExp(`^(forever|${pattern})$`), `${error}; or forever`);
 
 /** `undefined` if the text is not a duration. */
 export function durationMs(text: string): number | undefined {

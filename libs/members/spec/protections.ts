@@ -47,6 +47,7 @@ const encryption: Protection<Asked> = {
       'Disables TLS for members and clients. Anyone who can capture the traffic can read the data.',
   },
   isOn: ({ tls }) => tls !== undefined,
+  relaxation: { option: 'allowPlaintext', strictName: 'tlsOnly' },
   defaultValue: unlessAdopted({}),
 };
 
