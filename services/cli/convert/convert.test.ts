@@ -289,11 +289,14 @@ const cloudNativePgWith = (...pg_hba: string[]): object[] => [
   },
 ];
 
-test('a reject rule that Quorate cannot express ends the conversion', () => {
+test('a rule that Quorate cannot express, and that asks for more than a password, ends the conversion', () => {
   for (const rule of [
     'host all +interns all reject',
     'host all all 10.0.0.0 255.0.0.0 reject',
     'host all all db.example reject',
+    'hostssl all +staff all cert',
+    'hostssl all all db.example scram-sha-256 clientcert=verify-full',
+    'include_dir rules.d',
   ])
     assert.throws(() => converted(cloudNativePgWith(rule)), {
       code: 'MANIFEST_INVALID',
@@ -301,7 +304,23 @@ test('a reject rule that Quorate cannot express ends the conversion', () => {
     });
 });
 
+test('such a rule is left out if no later rule admits its clients, and so is one that asks only for a password', async () => {
+  const [cluster = assert.fail()] = await inputOf('crunchy');
+  const crunchyWith = (...hba: string[]) =>
+    converted([
+      {
+        ...cluster,
+        spec: { ...Object(cluster['spec']), authentication: { rules: hba.map((hba) => ({ hba })) } },
+      },
+    ]).spec.pgHba;
+  const [byCertificate, byPassword] = ['hostssl all +staff all cert', 'hostssl all all all md5'];
+  assert.deepEqual(crunchyWith(byPassword, byCertificate), [byPassword, 'host all all all reject']);
+  assert.throws(() => crunchyWith(byCertificate, byPassword), /its clients would get in/);
+  assert.equal(converted(cloudNativePgWith('host all all 10.0.0.0 255.0.0.0 md5')).spec.pgHba, undefined);
+});
+
 test('a rule against plaintext is kept', () => {
+  assert.deepEqual(converted(cloudNativePgWith('hostnossl all all all gss')).spec.tls, {});
   assert.deepEqual(converted(cloudNativePgWith()).spec.tls, { allowPlaintext: true });
   assert.deepEqual(converted(cloudNativePgWith('hostnossl all intern all reject')).spec.tls, {});
 });

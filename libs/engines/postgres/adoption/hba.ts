@@ -10,11 +10,14 @@ export interface SourceRule {
   address: string;
   netmask: string | null;
   method: string;
+  /** It has the option `clientcert`. */
+  needsCertificate: boolean;
 }
 
 /** A rule with an error matches nothing. Only members make physical replication connections. */
 export const hbaQuery = `SELECT type, array_to_string(database, ',') AS databases, array_to_string(user_name, ',') AS users,
-  address, netmask, auth_method AS method
+  address, netmask, auth_method AS method,
+  EXISTS (SELECT FROM unnest(options) AS option WHERE option LIKE 'clientcert=%') AS "needsCertificate"
   FROM pg_hba_file_rules WHERE error IS NULL AND type <> 'local' AND database <> '{replication}'`;
 
 export interface CarriedHba {
@@ -43,6 +46,13 @@ export function carriedHba(
       method === 'reject' ? method : hasMd5 && /^(md5|password)$/.test(method) ? 'md5' : 'scram-sha-256',
     ].join(' '),
   );
+  const lacking = rules
+    .filter((rule, index) => source[index]?.needsCertificate && !rule.endsWith(' reject'))
+    .map(
+      (rule) =>
+        `the members cannot ask for client certificates: remove clientcert from the rule "${rule}" of the source's pg_hba.conf`,
+    );
+  if (lacking.length > 0) return { pgHba: [], allowsPlaintext: false, problems: lacking };
   const matchesAll = (some: string[], type: string, method: string): boolean => {
     const has = (address: string): boolean =>
       some.some((rule) => RegExp(`^${type} all all ${address} ${method}$`).test(rule));
