@@ -1757,6 +1757,10 @@ spec:
                         the first encrypts and all decrypt.
                   required:
                     - secret
+                allowUnencryptedBackups:
+                  description: Allows a bucket other than the cluster's without encryption. Anyone with read access to the
+                    bucket can read the data.
+                  type: boolean
                 type:
                   description: 'Backup type, if the database has several. Its page names the default. A physical backup copies
                     the data files. A logical one is a dump: it restores more slowly, but also into other

@@ -225,7 +225,7 @@ describe('a worker, the pod and the store are killed in the middle', {
         await own('Backup', without(side, victim), {
           cluster: { kind: cluster.resource()?.kind, name },
           to: { s3: { bucket: 'backups', endpoint, forcePathStyle: true, secret: 'store' } },
-          ...(isEncrypted && { encryption: { secret: 'key' } }),
+          ...(isEncrypted ? { encryption: { secret: 'key' } } : { allowUnencryptedBackups: true }),
         });
       });
       await untilCut();

@@ -31,7 +31,8 @@ const largeDocuments = 120;
 const request = (kind: string, name: string, spec: object) =>
   stage.apply({ apiVersion: 'quorate.io/v1alpha1', kind, metadata: { name }, spec });
 
-const backUp = (name: string) => request('Backup', name, { cluster, to, type: 'physical' });
+const backUp = (name: string) =>
+  request('Backup', name, { cluster, to, allowUnencryptedBackups: true, type: 'physical' });
 
 async function ended(kind: string, name: string) {
   const get = () => stage.get(`${kind}.quorate.io`, name);
@@ -120,7 +121,13 @@ describe('physical backups of MongoDB', { skip }, () => {
   phase('the loss of another member unlocks it at once, and the backup is retried', async () => {
     await set.settles(5);
     link.cutAfter(2 << 20);
-    await request('Backup', 'disturbed', { cluster, to, type: 'physical', incremental: false });
+    await request('Backup', 'disturbed', {
+      cluster,
+      to,
+      allowUnencryptedBackups: true,
+      type: 'physical',
+      incremental: false,
+    });
     await until('the upload stalls', () => link.isCut);
     const locked = String(await until('a member is locked', lockedMember));
     const degraded = () => conditionOf(set.resource(), 'Degraded')?.message ?? '';

@@ -74,7 +74,11 @@ describe('a standby from the archive', { concurrency: 1, skip }, () => {
   phase("the standby's backup restores into a cluster that takes writes", async () => {
     const ownKind = (kind: string, own: object) =>
       stage.apply({ apiVersion: 'quorate.io/v1alpha1', kind, metadata: { name: 'of-west' }, spec: own });
-    await ownKind('Backup', { cluster: { kind: 'Cluster', name: 'west' }, to });
+    await ownKind('Backup', {
+      cluster: { kind: 'Cluster', name: 'west' },
+      to,
+      allowUnencryptedBackups: true,
+    });
     await stage.kubectl('wait', '--for=condition=Complete', 'backups.quorate.io/of-west', '--timeout=280s');
     await ownKind('Restore', { backup: 'of-west', cluster: { name: 'restored' } });
     await stage.kubectl('wait', '--for=condition=Complete', 'restores.quorate.io/of-west', '--timeout=280s');

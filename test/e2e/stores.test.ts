@@ -73,7 +73,11 @@ describe('other stores', { concurrency: true, skip: s3.skip }, () => {
         (await store.list(folder, AbortSignal.timeout(60_000))).map((object) => object.name);
       if (to) {
         const backup = `${name}-kept`;
-        await complete(ours, 'Backup', backup, { cluster: { kind: 'EtcdCluster', name }, to });
+        await complete(ours, 'Backup', backup, {
+          cluster: { kind: 'EtcdCluster', name },
+          to,
+          allowUnencryptedBackups: true,
+        });
         const location = String(statusOf(await stage.get('backups.quorate.io', backup))['location']);
         assert.ok((await kept(location)).includes(`${location}/manifest.json`));
         const table = await stage.kubectl('get', 'backups.quorate.io', backup);

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { backupSpec } from '../../members/backup/backup-resource.ts';
-import type { BackupFacts, BackupPodFact } from '../../members/backup/facts.ts';
+import type { BackupFacts, BackupPodFact, ClusterFact } from '../../members/backup/facts.ts';
 import type { StoredBackup } from '../../members/backup/state.ts';
 import { backupJob } from './job.ts';
 import { plan } from './plan.ts';
@@ -64,6 +64,30 @@ test('an attempt is recorded before its pod is created, and has its own folder',
   const first = planFor({});
   assert.deepEqual(stepsOf(first), ['recordNotes', 'createPod']);
   assert.deepEqual(notedBy(first), begun);
+});
+
+test("a bucket other than the cluster's needs encryption, or its waiver", () => {
+  const bucket = backupSpec.parse({ ...spec, to: { s3: { bucket: 'exports' } } });
+  const own = bucket.to ?? assert.fail();
+  const refused = planFor({}, bucket);
+  assert.deepEqual([refused.reason, refused.steps], ['InvalidSpec', []]);
+  assert.match(refused.blocked?.action ?? '', /spec\.encryption, .* spec\.allowUnencryptedBackups: true/);
+  const encryption = { secret: 'key' };
+  const placed = (place: ClusterFact['place']) => ({
+    cluster: { ok: true, value: { ...cluster, place } } as const,
+  });
+  assert.equal(planFor(placed({ to }), bucket).reason, 'InvalidSpec');
+  assert.equal(planFor({ notes: begun }, bucket).reason, 'InvalidSpec', 'it began elsewhere');
+  for (const allowed of [
+    planFor({}, { ...bucket, encryption }),
+    planFor({}, { ...bucket, allowUnencryptedBackups: true }),
+    planFor(placed({ to, encryption }), bucket),
+    planFor(placed({ to: own }), bucket),
+    planFor({ notes: { ...begun, to: own } }, bucket),
+  ])
+    assert.equal(allowed.reason, 'Beginning');
+  const ended = { at: '2026-12-17T03:00:00Z', complete: taken };
+  assert.equal(planFor({ notes: { ...begun, to: own, ended } }, bucket).reason, 'Complete');
 });
 
 test('a lost pod starts another attempt, up to six', () => {

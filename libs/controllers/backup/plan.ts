@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { ResourceDefinition } from '../../kube/definition.ts';
 import { type BackupSpec, type BackupState, backupResource } from '../../members/backup/backup-resource.ts';
 import type { BackupFacts, BackupPodFact, ClusterFact, MemberVolume } from '../../members/backup/facts.ts';
@@ -126,6 +127,8 @@ function begin(spec: BackupSpec, facts: BackupFacts, nowMs: number, asking: Aski
       },
     };
   }
+  // The kinds of the archived operators write a plain file, and have no field for a key.
+  if (asking === own && !encryption && needsWaiver(spec, cluster, resource.notes)) return unencrypted(called);
   if (cluster.hosts.length === 0) {
     const missing = spec.member ? `${spec.member} is not running` : `no member of ${called} is ready`;
     return waiting('NoMember', missing, askAgainMs);
@@ -197,6 +200,28 @@ function begin(spec: BackupSpec, facts: BackupFacts, nowMs: number, asking: Aski
         args,
       }),
     ],
+  };
+}
+
+/** The cluster's spec decides for its own destination. A backup that an earlier release has begun is retried as it began. */
+function needsWaiver(
+  { to, allowUnencryptedBackups }: BackupSpec,
+  cluster: ClusterFact,
+  begun: StoredBackup | null,
+): boolean {
+  if (!to || to.claim || allowUnencryptedBackups || isOwnDestination(cluster, to)) return false;
+  return !(begun && !begun.isEncrypted && isDeepStrictEqual(begun.to, to));
+}
+
+function unencrypted(cluster: string): Plan {
+  const evidence = `spec.to is a bucket, and neither this Backup nor ${cluster} sets encryption`;
+  return {
+    ...waiting('InvalidSpec', evidence, lookAgainMs),
+    blocked: {
+      rule: 'what is less safe is chosen by name',
+      evidence,
+      action: 'set spec.encryption, or accept "unencrypted backups" with spec.allowUnencryptedBackups: true',
+    },
   };
 }
 

@@ -18,6 +18,12 @@ export const backupSpec = z.object({
       'Backs up this member, even if it can no longer reach the others. This is the last resort after a permanent loss of quorum.',
     ),
   ...backupDestination.partial().shape,
+  allowUnencryptedBackups: z
+    .boolean()
+    .optional()
+    .describe(
+      "Allows a bucket other than the cluster's without encryption. Anyone with read access to the bucket can read the data.",
+    ),
   ...backupMethod.shape,
   keep: keep
     .optional()
