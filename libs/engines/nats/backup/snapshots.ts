@@ -1,9 +1,9 @@
-import { randomUUID } from 'node:crypto';
+import { createCipheriv, createDecipheriv, randomBytes, randomUUID } from 'node:crypto';
 import { appendFileSync } from 'node:fs';
 import { open, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Readable } from 'node:stream';
+import { pipeline, type Readable } from 'node:stream';
 import type { StreamConfig, StreamState } from '@nats-io/jetstream';
 import { createInbox, type NatsConnection } from '@nats-io/transport-node';
 import { natsError } from '../errors.ts';
@@ -36,7 +36,8 @@ async function ask<Body>(client: NatsConnection, subject: string, body: object):
 
 /**
  * Buffers the snapshot in an unlinked file, because a server does not wait for slow object storage: 2.9 keeps sending,
- * and 2.10 gives up after two seconds. The server also deletes no messages from the stream while it sends.
+ * and 2.10 gives up after two seconds. The server also deletes no messages from the stream while it sends. The file is
+ * on the node's disk, so it is encrypted with a key that only this process has.
  */
 export async function takeSnapshot(
   client: NatsConnection,
@@ -44,6 +45,8 @@ export async function takeSnapshot(
 ): Promise<Described & { content: Readable }> {
   const path = join(tmpdir(), `snapshot-${randomUUID()}`);
   const file = await open(path, 'wx+', 0o600);
+  const secret = ['aes-256-ctr', randomBytes(32), randomBytes(16)] as const;
+  const cipher = createCipheriv(...secret);
   const inbox = createInbox();
   const chunks = client.subscribe(inbox);
   const silence = setTimeout(() => chunks.unsubscribe(), timeout);
@@ -58,12 +61,18 @@ export async function takeSnapshot(
       silence.refresh();
       if (chunk.data.length === 0) {
         if ((chunk.headers?.code ?? 0) >= 300) throw broken(chunk.headers?.description ?? '');
-        return { config, state, content: file.createReadStream({ start: 0 }) };
+        // The reader gets any error from the last stream.
+        const content = pipeline(
+          file.createReadStream({ start: 0 }),
+          createDecipheriv(...secret),
+          () => undefined,
+        );
+        return { config, state, content };
       }
       // A broken route drops messages. The reply subject ends in the chunk number, which reveals gaps.
       if (chunk.reply && !chunk.reply.endsWith(`.${++count}`)) throw broken(`chunk ${count} was lost`);
       // A synchronous write applies backpressure, so chunks do not pile up in memory.
-      appendFileSync(file.fd, chunk.data);
+      appendFileSync(file.fd, cipher.update(chunk.data));
       chunk.respond();
     }
     throw broken('timed out before the last chunk');
