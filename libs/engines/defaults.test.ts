@@ -10,6 +10,8 @@ import { pacer } from '../members/testing/pace.ts';
 import type { Engine } from '../reconciler/contract.ts';
 import type { Decision } from '../reconciler/decision.ts';
 import { replay } from '../reconciler/replay.ts';
+import { redisSpec } from './redis/resource.ts';
+import { redisRules } from './redis/rules.ts';
 import { allSimulated, reconcileOnce, type Simulated, simulated } from './testing/simulated.ts';
 
 /** G21: an absent field keeps what the cluster has, and a new cluster gets the safe value. */
@@ -234,6 +236,23 @@ test('a policy that names no clients does not open a new cluster without a login
   assert.equal(conditionOf(await fresh.settle(), 'Open')?.status, 'False');
   assert.equal(conditionOf(await old.settle(), 'Open')?.status, 'True');
   assert.equal(old.spec()['allowAnyClient'], true);
+});
+
+test('a Redis user with limited keys can plant a function in no new cluster, and keeps that right in an old one', async () => {
+  const users = [
+    { name: 'shop', access: 'readWrite', keys: ['cart:*'] },
+    { name: 'admin', access: 'readWrite' },
+  ];
+  const spec = { password: {}, users };
+  const [fresh, old] = [clusterOf('redis with one shard', spec), clusterOf('redis with one shard', spec)];
+  await old.asBefore();
+  async function denied(cluster: typeof old): Promise<string[]> {
+    await cluster.settle();
+    const all = redisRules.template(redisSpec.parse(cluster.spec())).users ?? [];
+    return all.filter(({ rules }) => rules?.includes('-function|load')).map(({ name }) => name);
+  }
+  assert.deepEqual([await denied(fresh), await denied(old)], [['shop'], []]);
+  assert.equal(old.spec()['allowSharedFunctions'], true);
 });
 
 test('a spec that asks for a protection and waives it is refused, and the cluster keeps it', async () => {

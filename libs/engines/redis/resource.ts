@@ -27,7 +27,7 @@ import { versions } from '../versions.ts';
 import { ownUser } from './account.ts';
 import { checkForCache, checkForPrimary, checkForTls, checkSettings } from './config.ts';
 import { checkSentinel, sentinel } from './sentinel/spec.ts';
-import { user, users } from './users.ts';
+import { protectedFunctions, user, users } from './users.ts';
 
 /** The Redis resource: a sharded Redis Cluster, or a single primary with replicas. */
 
@@ -94,6 +94,12 @@ const fields = z.object({
     ),
   tenants: tenantsAllowing(tenantsWithUsers, user.pick({ keys: true, channels: true, rules: true }).shape),
   users: users.optional(),
+  protectFunctions: z
+    .literal(true)
+    .optional()
+    .describe(
+      'A user that is limited to some keys or channels cannot change function libraries, unless its rules say so. Quorate sets it in a new cluster, unless allowSharedFunctions is true.',
+    ),
   tls,
   backup: clusterBackup.optional(),
   source: followedSource.optional(),
@@ -167,6 +173,7 @@ export const redisResource = ownKind({
   protections: [
     protections.login,
     protections.encryption,
+    protectedFunctions,
     { ...protections.syncedWrites, appliesTo: (spec: RedisSpec) => spec.persistence !== false },
     { ...protections.volumes, isOn: (spec: RedisSpec) => spec.persistence !== false },
   ],

@@ -31,7 +31,7 @@ import { sourceSentinel, settingsOf as sourceSettingsOf } from './source/setting
 import { cacheMembersIn, redisState } from './state.ts';
 import { redisStep } from './steps/builder.ts';
 import { isCache, wantedNodes } from './topology.ts';
-import { tenantRules, withAclRules } from './users.ts';
+import { tenantRules, withAclRules, withoutFunctionChanges } from './users.ts';
 
 export const redisRules: Rules<RedisSpec, RedisMemberStatus, undefined> = {
   name: 'redis',
@@ -89,7 +89,9 @@ function template(spec: RedisSpec): Template {
     paused,
     pod,
     password,
-    users: spec.users?.map(withAclRules),
+    users: spec.users?.map((user) =>
+      withAclRules(spec.protectFunctions ? withoutFunctionChanges(user) : user),
+    ),
     backup,
     replaceAfter: spec.replaceAfter,
     ...imageFor(image),

@@ -1,5 +1,12 @@
 import { z } from 'zod';
-import { accessLevel, type Right, type TenantRules, type User, usersNamed } from '../../sdk/internal/plan.ts';
+import {
+  accessLevel,
+  type Protection,
+  type Right,
+  type TenantRules,
+  type User,
+  usersNamed,
+} from '../../sdk/internal/plan.ts';
 
 /** `spec.users`: ACL users. Pure. */
 
@@ -38,12 +45,14 @@ export const user = usersNamed()
 
 export const users = z.array(user).describe('ACL users in addition to "default". Requires spec.password.');
 
+/** A function runs with the rights of its caller, not of the user that loaded it. */
+const functionChanges = ['function|load', 'function|delete', 'function|flush', 'function|restore'];
+
 /** No key pattern confines these, so a tenant does not get them. pod/start.sh knows those that only some servers have. */
 export const sharedCommands: string[] = [
   // They return the names of all keys or channels.
   ...['scan', 'clusterscan', 'randomkey', 'pubsub', 'client|tracking', 'ts.queryindex'],
-  // A function runs with the rights of its caller, not of the user that loaded it.
-  ...['function|load', 'function|delete', 'function|flush', 'function|restore'],
+  ...functionChanges,
   // They stop, remove or show the scripts of others. A debugger can stop the whole server.
   ...['function|kill', 'function|stats', 'script|kill', 'script|flush', 'script|debug'],
 ];
@@ -83,13 +92,34 @@ export const optionalRules: string[] = [
 const selecting = (sign: string, some: string[] = ['*']): string[] =>
   (some.includes('*') ? ['*'] : some).map((pattern) => sign + pattern);
 
-export const withAclRules = ({
-  access,
-  keys,
-  channels,
-  rules = [],
-  ...login
-}: z.infer<typeof user>): User => ({
+type AskedUser = z.infer<typeof user>;
+
+/** It can load functions, and has fewer keys or channels than a user that may call them. */
+const isConfinedWriter = ({ access, keys, channels }: AskedUser): boolean =>
+  access === 'readWrite' && [keys, channels].some((some) => Array.isArray(some) && !some.includes('*'));
+
+export const protectedFunctions: Protection<{ users?: AskedUser[]; protectFunctions?: true }> = {
+  name: 'functions',
+  risk: 'shared functions',
+  field: 'protectFunctions',
+  waiver: {
+    field: 'allowSharedFunctions',
+    value: true,
+    description:
+      'Lets every readWrite user change function libraries. Its code then runs with the keys of any user that calls the function.',
+  },
+  isOn: ({ protectFunctions }) => protectFunctions === true,
+  defaultValue: () => true,
+  appliesTo: ({ users: all }) => Array.isArray(all) && all.some((each) => isConfinedWriter(Object(each))),
+};
+
+/** For `spec.protectFunctions`. The user's own rules still apply last. */
+export const withoutFunctionChanges = (asked: AskedUser): AskedUser =>
+  isConfinedWriter(asked)
+    ? { ...asked, rules: [...functionChanges.map((command) => `-${command}`), ...(asked.rules ?? [])] }
+    : asked;
+
+export const withAclRules = ({ access, keys, channels, rules = [], ...login }: AskedUser): User => ({
   ...login,
   rules: [
     ...selecting('~', keys),
