@@ -688,3 +688,23 @@ gate:
       another member has failed since the plan: ["failed && isReady(now.state)", false]
       the member has become the leader: ["now.isLeader && !planned.isLeader", false]
       the member has recovered: ["isReady(now.state) && !isReady(planned.state)", false]
+
+defaults:
+  - file: libs/controllers/defaults/complete.ts
+    tests: libs/controllers/defaults/guards.test.ts
+    guards:
+      the cluster runs without it: ["off.includes(name)", false, 2]
+      the spec waives it: ["!isWaived(protection, spec)", true]
+      the spec asks for the protection: ["!protection.isOn(spec)", true]
+      the spec sets the waiver to false: ["spec[waiver.field] === undefined", true]
+      Quorate has admitted it before: ["before[field]", undefined]
+      the PVCs record that it was admitted: ["choices[strictName]", true]
+      the user has changed it: ["isDeepStrictEqual(valueAt(spec, field.split('.')), value)", true]
+      the manifest has it: ["!isApplied(field.split('.'))", true]
+      the manifest has tls without it: ["isMerged && valueAt(rest, path)", false]
+      the cluster lacks it: ["off.includes(each.name)", false]
+      it is waived: ["isWaived(each, spec)", false]
+  - file: libs/controllers/defaults/plan.ts
+    tests: libs/controllers/defaults/guards.test.ts
+    guards:
+      a choice without a default is open: ["unstated.length > 0", false]
