@@ -240,6 +240,12 @@ spec:
                       - name
                       - access
                   description: ACL users in addition to "default". Requires spec.password.
+                protectFunctions:
+                  description: A user that is limited to some keys or channels cannot change function libraries, unless its
+                    rules say so. Quorate sets it in a new cluster, unless allowSharedFunctions is true.
+                  type: boolean
+                  enum:
+                    - true
                 tls:
                   description: TLS between members and for clients. Certificates are issued and renewed automatically. A new
                     cluster gets it, unless allowUnencrypted is true.
@@ -1034,6 +1040,10 @@ spec:
                   type: boolean
                 allowUnencrypted:
                   description: Disables TLS for members and clients. Anyone who can capture the traffic can read the data.
+                  type: boolean
+                allowSharedFunctions:
+                  description: Lets every readWrite user change function libraries. Its code then runs with the keys of any user
+                    that calls the function.
                   type: boolean
                 allowWriteLoss:
                   description: A write is acknowledged before it is synced on more than one member. A power loss or a lost

@@ -2,6 +2,7 @@
 Labels that you set:
   adopt-into: On a Service, workload, Secret or PVC. The value is `ENGINE.NAME` of the cluster that may adopt the object. The chart's admission policy guards this label.
   channel: On a resource. The Quorate release that should manage it.
+  for-users: On a Secret in a remote Kubernetes cluster. With the value `true`, any User of its namespace can name it in `spec.secret`.
   kube: On a Secret with a kubeconfig. Registers a Kubernetes cluster under this id.
   upgrades-by: On a cluster. Names another namespace whose Upgrade resources may include this cluster.
 Annotations that you set on a cluster:

@@ -68,8 +68,8 @@ export interface TenantUser {
 }
 
 export interface SecretsFact {
-  /** `stale`: it is missing or damaged, or a rotation is due. `missing`: the User's own Secret has none. */
-  password: 'stale' | 'current' | 'foreign' | 'missing';
+  /** `stale`: it is missing or damaged, or a rotation is due. `missing`: the User's own Secret has none. `withheld`: see tenants/borrowing.ts. */
+  password: 'stale' | 'current' | 'foreign' | 'missing' | 'withheld';
   /** The first database that it has owned. */
   database?: string;
   binding: 'outdated' | 'current' | 'foreign';

@@ -34,6 +34,9 @@ export interface TenantRules {
 export const passwordSecretOf = (resource: string): string => `${resource}-password`;
 export const bindingSecretOf = (resource: string): string => `${resource}-binding`;
 
+/** On a Secret, with the value "true": a User may name it, see borrowing.ts. */
+export const forUsersLabel = 'quorate.io/for-users';
+
 /** Leaves room for those suffixes. */
 const maxResourceName = 240;
 

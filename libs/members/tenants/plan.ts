@@ -20,7 +20,7 @@ import type { Cause } from '../feature.ts';
 import { sharedStep } from '../steps/builder.ts';
 import { publishedFiles } from '../tls/files.ts';
 import type { World } from '../world.ts';
-import { bindingSecretOf, passwordSecretOf } from './access.ts';
+import { bindingSecretOf, forUsersLabel, passwordSecretOf } from './access.ts';
 
 /**
  * Writes the Secrets and the status of the User and Database resources that name this cluster. The server itself is changed by
@@ -77,8 +77,11 @@ function progressOf(
     const message = `Secret ${taken(origin.name)} exists and does not belong to this User: delete it, or rename the User`;
     return { verdict: { reason: 'BindingNameTaken', message } };
   }
-  if (secrets.password === 'missing') {
-    const message = `Secret ${user.secret} has no password in the key "${keyOf(user)}"`;
+  if (secrets.password === 'missing' || secrets.password === 'withheld') {
+    const message =
+      secrets.password === 'missing'
+        ? `Secret ${user.secret} has no password in the key "${keyOf(user)}"`
+        : `Secret ${user.secret} lacks its owner's consent: kubectl label secret ${user.secret} ${forUsersLabel}=true -n ${origin.namespace}`;
     return { verdict: { reason: 'PasswordMissing', message }, dueAtMs: nowMs + missingSecretMs };
   }
   const applying = failureOf(claim) ?? pending('applying it to the database');

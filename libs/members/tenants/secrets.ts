@@ -18,6 +18,7 @@ import type { Rules } from '../rules.ts';
 import type { CertificateFiles } from '../state/tls.ts';
 import { clientPairOf } from '../tls/client-certificate.ts';
 import { bindingSecretOf, passwordSecretOf } from './access.ts';
+import { lacksConsent } from './borrowing.ts';
 import { typeOf } from './resources.ts';
 
 /**
@@ -60,15 +61,30 @@ function loginIn(origin: Origin, secret: KubeObject | undefined): Login | undefi
 const read = ({ kube, signal }: Reading, { namespace }: Origin, name: string) =>
   kube.get(resourceTypes.secret, namespace, name, signal);
 
+/** Of a User that names its password. A string is why there is none. */
+async function readGiven(
+  context: Reading,
+  origin: Origin,
+  from: PasswordSource,
+): Promise<Login | 'missing' | 'withheld'> {
+  // With an empty password, a database may let everybody in.
+  const password = await readPasswordFrom(context, origin.namespace, from);
+  if (!password) return 'missing';
+  if (from.secret === undefined || !(await lacksConsent(context, origin.namespace, from.secret)))
+    return { password };
+  // A User whose binding has that password already learns nothing, and keeps working.
+  const bound = entriesOf(await read(context, origin, bindingSecretOf(origin.name)))['password'];
+  return bound === password ? { password } : 'withheld';
+}
+
 export async function readLogin(
   context: Reading,
   origin: Origin,
   from?: PasswordSource,
 ): Promise<Login | undefined> {
   if (!from) return loginIn(origin, await read(context, origin, passwordSecretOf(origin.name)));
-  // With an empty password, a database may let everybody in.
-  const password = await readPasswordFrom(context, origin.namespace, from);
-  return password ? { password } : undefined;
+  const given = await readGiven(context, origin, from);
+  return typeof given === 'string' ? undefined : given;
 }
 
 /** The text whose version the database stores. */
@@ -85,7 +101,8 @@ export async function readSecrets(
     from ? undefined : read(context, origin, passwordSecretOf(origin.name)),
     read(context, origin, bindingSecretOf(origin.name)),
   ]);
-  const login = from ? await readLogin(context, origin, from) : loginIn(origin, secret);
+  const given = from ? await readGiven(context, origin, from) : loginIn(origin, secret);
+  const login = typeof given === 'string' ? undefined : given;
   const database = binding?.metadata.annotations?.[databaseAnnotation] ?? entriesOf(binding)['database'];
   const isOwned = (some: KubeObject | undefined) => some && controllerOf(some)?.uid === origin.uid;
   const isFresh =
@@ -97,7 +114,7 @@ export async function readSecrets(
   const rotatedAtMs = Date.parse(binding?.metadata.annotations?.[changedAtAnnotation] ?? '') || 0;
   const generated = secret && !isOf(origin, secret) ? 'foreign' : isFresh ? 'current' : 'stale';
   const fact: SecretsFact = {
-    password: !from ? generated : login ? 'current' : 'missing',
+    password: !from ? generated : typeof given === 'string' ? given : 'current',
     ...(!isBound && database !== undefined && { database }),
     binding: binding && !isOf(origin, binding) ? 'foreign' : isBound ? 'current' : 'outdated',
     ...(isBound && login.previous !== undefined && { rotatedAtMs }),
