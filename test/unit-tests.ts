@@ -8,7 +8,6 @@ export const linuxTests: string[] = globSync([
   'libs/engines/*/pod/*.test.ts',
   'libs/engines/app/backup/restore.test.ts',
   'libs/engines/cassandra/{backup/snapshot,client/client}.test.ts',
-  'libs/engines/exec.test.ts',
   'libs/engines/nats/backup/snapshots.test.ts',
   'libs/engines/redis/rules.test.ts',
   'libs/members/scripts/{container-limits,end-if-stalled,log-volume,wait-for-dns}.test.ts',

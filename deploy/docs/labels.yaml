@@ -81,7 +81,7 @@ Internal annotations on pods:
   snapshot-of: On a VolumeSnapshot. Names its backup and its member. Quorate never deletes a VolumeSnapshot that lacks this annotation.
   from-snapshot: On a PVC, the VolumeSnapshot that it was made from. A data PVC loses it once its member is ready.
   primary-host: The host of the primary, for the pod `<name>-log`.
-  client-wrapper: The script that gives `redis-cli`, `mongosh` or Kafka's tools their TLS options in the member's container.
+  client-wrapper: The script that gives the database's client its TLS options in the member's container.
   command: A command that a helper in the pod must run.
   config: The database's configuration, read at every container start.
   config-outcome: Which container ended or rejected a configuration, and why.

@@ -4,11 +4,11 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { configAnnotation } from '../members/provision/pod.ts';
-import { script } from '../members/scripts/load.ts';
-import { mountsOf, prepareVolumes } from '../sandbox/node/volumes.ts';
-import { reconciled } from './testing/reconciled.ts';
-import type { Simulated } from './testing/simulated.ts';
+import { reconciled } from '../../libs/engines/testing/reconciled.ts';
+import type { Simulated } from '../../libs/engines/testing/simulated.ts';
+import { configAnnotation } from '../../libs/members/provision/pod.ts';
+import { script } from '../../libs/members/scripts/load.ts';
+import { mountsOf, prepareVolumes } from '../../libs/sandbox/node/volumes.ts';
 
 /** What `kubectl exec` runs in a member with TLS. The clients are stand-ins that print their arguments. */
 
