@@ -240,6 +240,12 @@ spec:
                       - name
                       - access
                   description: ACL users in addition to "default". Requires spec.password.
+                protectFunctions:
+                  description: A user that is limited to some keys or channels cannot change function libraries, unless its
+                    rules say so. Quorate sets it in a new cluster, unless allowSharedFunctions is true.
+                  type: boolean
+                  enum:
+                    - true
                 tls:
                   description: TLS between members and for clients. Certificates are issued and renewed automatically. A new
                     cluster gets it, unless allowUnencrypted is true.
@@ -930,6 +936,13 @@ spec:
                       enum:
                         - Anyone
                         - Namespace
+                    defaultScrapers:
+                      description: Without monitoring.scrapers, only the chart value networkPolicies.scrapers may reach the metrics
+                        port. defaultClients implies it. Quorate sets it in a new cluster, unless
+                        allowAnyScraper is true.
+                      type: string
+                      enum:
+                        - Installation
                     istioAmbient:
                       description: Admits the clients to the tunnel of Istio's ambient mode, and its kubelet probes. The tunnel
                         reaches every port, so add an AuthorizationPolicy.
@@ -961,8 +974,8 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     scrapers:
-                      description: Who may reach the metrics port, as "from" in a NetworkPolicy. With networkPolicy.defaultClients,
-                        the default is the chart value networkPolicies.scrapers. Otherwise anyone may.
+                      description: Who may reach the metrics port, as "from" in a NetworkPolicy. The default is the chart value
+                        networkPolicies.scrapers. With allowAnyScraper or allowOpenPorts, anyone may.
                       minItems: 1
                       type: array
                       items:
@@ -1044,12 +1057,19 @@ spec:
                 allowUnencrypted:
                   description: Disables TLS for members and clients. Anyone who can capture the traffic can read the data.
                   type: boolean
+                allowSharedFunctions:
+                  description: Lets every readWrite user change function libraries. Its code then runs with the keys of any user
+                    that calls the function.
+                  type: boolean
                 allowWriteLoss:
                   description: A write is acknowledged before it is synced on more than one member. A power loss or a lost
                     volume can lose it.
                   type: boolean
                 allowOpenPorts:
                   description: "Quorate creates no NetworkPolicy: any pod reaches the peer and admin ports."
+                  type: boolean
+                allowAnyScraper:
+                  description: The NetworkPolicy admits any pod to the metrics port.
                   type: boolean
                 allowUnencryptedBackups:
                   description: Allows backups to a bucket without backup.encryption. Anyone with read access to the bucket can

@@ -2,6 +2,7 @@
 Labels that you set:
   adopt-into: On a Service, workload, Secret or PVC. The value is `ENGINE.NAME` of the cluster that may adopt the object. The chart's admission policy guards this label.
   channel: On a resource. The Quorate release that should manage it.
+  for-users: On a Secret in a remote Kubernetes cluster. With the value `true`, any User of its namespace can name it in `spec.secret`.
   kube: On a Secret with a kubeconfig. Registers a Kubernetes cluster under this id.
   upgrades-by: On a cluster. Names another namespace whose Upgrade resources may include this cluster.
 Annotations that you set on a cluster:
@@ -83,6 +84,7 @@ Internal annotations on pods:
   snapshot-of: On a VolumeSnapshot. Names its backup and its member. Quorate never deletes a VolumeSnapshot that lacks this annotation.
   from-snapshot: On a PVC, the VolumeSnapshot that it was made from. A data PVC loses it once its member is ready.
   primary-host: The host of the primary, for the pod `<name>-log`.
+  client-wrapper: The script that gives the database's client its TLS options in the member's container.
   command: A command that a helper in the pod must run.
   config: The database's configuration, read at every container start.
   config-outcome: Which container ended or rejected a configuration, and why.

@@ -959,6 +959,13 @@ spec:
                       enum:
                         - Anyone
                         - Namespace
+                    defaultScrapers:
+                      description: Without monitoring.scrapers, only the chart value networkPolicies.scrapers may reach the metrics
+                        port. defaultClients implies it. Quorate sets it in a new cluster, unless
+                        allowAnyScraper is true.
+                      type: string
+                      enum:
+                        - Installation
                     istioAmbient:
                       description: Admits the clients to the tunnel of Istio's ambient mode, and its kubelet probes. The tunnel
                         reaches every port, so add an AuthorizationPolicy.
@@ -990,8 +997,8 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     scrapers:
-                      description: Who may reach the metrics port, as "from" in a NetworkPolicy. With networkPolicy.defaultClients,
-                        the default is the chart value networkPolicies.scrapers. Otherwise anyone may.
+                      description: Who may reach the metrics port, as "from" in a NetworkPolicy. The default is the chart value
+                        networkPolicies.scrapers. With allowAnyScraper or allowOpenPorts, anyone may.
                       minItems: 1
                       type: array
                       items:
@@ -1098,6 +1105,9 @@ spec:
                   type: boolean
                 allowAnyClient:
                   description: The NetworkPolicy admits any pod to the client port, whatever other policies say.
+                  type: boolean
+                allowAnyScraper:
+                  description: The NetworkPolicy admits any pod to the metrics port.
                   type: boolean
                 allowUnencryptedBackups:
                   description: Allows backups to a bucket without backup.encryption. Anyone with read access to the bucket can
@@ -1763,6 +1773,10 @@ spec:
                         the first encrypts and all decrypt.
                   required:
                     - secret
+                allowUnencryptedBackups:
+                  description: Allows a bucket other than the cluster's without encryption. Anyone with read access to the
+                    bucket can read the data.
+                  type: boolean
                 type:
                   description: 'Backup type, if the database has several. Its page names the default. A physical backup copies
                     the data files. A logical one is a dump: it restores more slowly, but also into other
@@ -2779,6 +2793,13 @@ spec:
                       enum:
                         - Anyone
                         - Namespace
+                    defaultScrapers:
+                      description: Without monitoring.scrapers, only the chart value networkPolicies.scrapers may reach the metrics
+                        port. defaultClients implies it. Quorate sets it in a new cluster, unless
+                        allowAnyScraper is true.
+                      type: string
+                      enum:
+                        - Installation
                     istioAmbient:
                       description: Admits the clients to the tunnel of Istio's ambient mode, and its kubelet probes. The tunnel
                         reaches every port, so add an AuthorizationPolicy.
@@ -2810,8 +2831,8 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     scrapers:
-                      description: Who may reach the metrics port, as "from" in a NetworkPolicy. With networkPolicy.defaultClients,
-                        the default is the chart value networkPolicies.scrapers. Otherwise anyone may.
+                      description: Who may reach the metrics port, as "from" in a NetworkPolicy. The default is the chart value
+                        networkPolicies.scrapers. With allowAnyScraper or allowOpenPorts, anyone may.
                       minItems: 1
                       type: array
                       items:
@@ -2924,6 +2945,9 @@ spec:
                   type: boolean
                 allowOpenPorts:
                   description: "Quorate creates no NetworkPolicy: any pod reaches the peer and admin ports."
+                  type: boolean
+                allowAnyScraper:
+                  description: The NetworkPolicy admits any pod to the metrics port.
                   type: boolean
                 allowUnencryptedBackups:
                   description: Allows backups to a bucket without backup.encryption. Anyone with read access to the bucket can
@@ -4620,6 +4644,13 @@ spec:
                       enum:
                         - Anyone
                         - Namespace
+                    defaultScrapers:
+                      description: Without monitoring.scrapers, only the chart value networkPolicies.scrapers may reach the metrics
+                        port. defaultClients implies it. Quorate sets it in a new cluster, unless
+                        allowAnyScraper is true.
+                      type: string
+                      enum:
+                        - Installation
                     istioAmbient:
                       description: Admits the clients to the tunnel of Istio's ambient mode, and its kubelet probes. The tunnel
                         reaches every port, so add an AuthorizationPolicy.
@@ -4651,8 +4682,8 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     scrapers:
-                      description: Who may reach the metrics port, as "from" in a NetworkPolicy. With networkPolicy.defaultClients,
-                        the default is the chart value networkPolicies.scrapers. Otherwise anyone may.
+                      description: Who may reach the metrics port, as "from" in a NetworkPolicy. The default is the chart value
+                        networkPolicies.scrapers. With allowAnyScraper or allowOpenPorts, anyone may.
                       minItems: 1
                       type: array
                       items:
@@ -4765,6 +4796,9 @@ spec:
                   type: boolean
                 persistence:
                   description: "With false, the members have no PVCs: the data is lost with their pods."
+                  type: boolean
+                allowAnyScraper:
+                  description: The NetworkPolicy admits any pod to the metrics port.
                   type: boolean
                 allowUnencryptedBackups:
                   description: Allows backups to a bucket without backup.encryption. Anyone with read access to the bucket can
@@ -6823,6 +6857,13 @@ spec:
                       enum:
                         - Anyone
                         - Namespace
+                    defaultScrapers:
+                      description: Without monitoring.scrapers, only the chart value networkPolicies.scrapers may reach the metrics
+                        port. defaultClients implies it. Quorate sets it in a new cluster, unless
+                        allowAnyScraper is true.
+                      type: string
+                      enum:
+                        - Installation
                     istioAmbient:
                       description: Admits the clients to the tunnel of Istio's ambient mode, and its kubelet probes. The tunnel
                         reaches every port, so add an AuthorizationPolicy.
@@ -6854,8 +6895,8 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     scrapers:
-                      description: Who may reach the metrics port, as "from" in a NetworkPolicy. With networkPolicy.defaultClients,
-                        the default is the chart value networkPolicies.scrapers. Otherwise anyone may.
+                      description: Who may reach the metrics port, as "from" in a NetworkPolicy. The default is the chart value
+                        networkPolicies.scrapers. With allowAnyScraper or allowOpenPorts, anyone may.
                       minItems: 1
                       type: array
                       items:
@@ -6948,6 +6989,9 @@ spec:
                   type: boolean
                 allowOpenPorts:
                   description: "Quorate creates no NetworkPolicy: any pod reaches the peer and admin ports."
+                  type: boolean
+                allowAnyScraper:
+                  description: The NetworkPolicy admits any pod to the metrics port.
                   type: boolean
                 allowUnencryptedBackups:
                   description: Allows backups to a bucket without backup.encryption. Anyone with read access to the bucket can
@@ -8425,6 +8469,13 @@ spec:
                       enum:
                         - Anyone
                         - Namespace
+                    defaultScrapers:
+                      description: Without monitoring.scrapers, only the chart value networkPolicies.scrapers may reach the metrics
+                        port. defaultClients implies it. Quorate sets it in a new cluster, unless
+                        allowAnyScraper is true.
+                      type: string
+                      enum:
+                        - Installation
                     istioAmbient:
                       description: Admits the clients to the tunnel of Istio's ambient mode, and its kubelet probes. The tunnel
                         reaches every port, so add an AuthorizationPolicy.
@@ -8456,8 +8507,8 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     scrapers:
-                      description: Who may reach the metrics port, as "from" in a NetworkPolicy. With networkPolicy.defaultClients,
-                        the default is the chart value networkPolicies.scrapers. Otherwise anyone may.
+                      description: Who may reach the metrics port, as "from" in a NetworkPolicy. The default is the chart value
+                        networkPolicies.scrapers. With allowAnyScraper or allowOpenPorts, anyone may.
                       minItems: 1
                       type: array
                       items:
@@ -8543,6 +8594,9 @@ spec:
                   type: boolean
                 allowOpenPorts:
                   description: "Quorate creates no NetworkPolicy: any pod reaches the peer and admin ports."
+                  type: boolean
+                allowAnyScraper:
+                  description: The NetworkPolicy admits any pod to the metrics port.
                   type: boolean
                 allowUnencryptedBackups:
                   description: Allows backups to a bucket without backup.encryption. Anyone with read access to the bucket can
@@ -10782,6 +10836,13 @@ spec:
                       enum:
                         - Anyone
                         - Namespace
+                    defaultScrapers:
+                      description: Without monitoring.scrapers, only the chart value networkPolicies.scrapers may reach the metrics
+                        port. defaultClients implies it. Quorate sets it in a new cluster, unless
+                        allowAnyScraper is true.
+                      type: string
+                      enum:
+                        - Installation
                     istioAmbient:
                       description: Admits the clients to the tunnel of Istio's ambient mode, and its kubelet probes. The tunnel
                         reaches every port, so add an AuthorizationPolicy.
@@ -10813,8 +10874,8 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     scrapers:
-                      description: Who may reach the metrics port, as "from" in a NetworkPolicy. With networkPolicy.defaultClients,
-                        the default is the chart value networkPolicies.scrapers. Otherwise anyone may.
+                      description: Who may reach the metrics port, as "from" in a NetworkPolicy. The default is the chart value
+                        networkPolicies.scrapers. With allowAnyScraper or allowOpenPorts, anyone may.
                       minItems: 1
                       type: array
                       items:
@@ -10923,6 +10984,9 @@ spec:
                   type: boolean
                 allowOpenPorts:
                   description: "Quorate creates no NetworkPolicy: any pod reaches the peer and admin ports."
+                  type: boolean
+                allowAnyScraper:
+                  description: The NetworkPolicy admits any pod to the metrics port.
                   type: boolean
                 allowUnencryptedBackups:
                   description: Allows backups to a bucket without backup.encryption. Anyone with read access to the bucket can
@@ -12263,6 +12327,13 @@ spec:
                       enum:
                         - Anyone
                         - Namespace
+                    defaultScrapers:
+                      description: Without monitoring.scrapers, only the chart value networkPolicies.scrapers may reach the metrics
+                        port. defaultClients implies it. Quorate sets it in a new cluster, unless
+                        allowAnyScraper is true.
+                      type: string
+                      enum:
+                        - Installation
                     istioAmbient:
                       description: Admits the clients to the tunnel of Istio's ambient mode, and its kubelet probes. The tunnel
                         reaches every port, so add an AuthorizationPolicy.
@@ -12294,8 +12365,8 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     scrapers:
-                      description: Who may reach the metrics port, as "from" in a NetworkPolicy. With networkPolicy.defaultClients,
-                        the default is the chart value networkPolicies.scrapers. Otherwise anyone may.
+                      description: Who may reach the metrics port, as "from" in a NetworkPolicy. The default is the chart value
+                        networkPolicies.scrapers. With allowAnyScraper or allowOpenPorts, anyone may.
                       minItems: 1
                       type: array
                       items:
@@ -12411,6 +12482,9 @@ spec:
                   type: boolean
                 allowOpenPorts:
                   description: "Quorate creates no NetworkPolicy: any pod reaches the peer and admin ports."
+                  type: boolean
+                allowAnyScraper:
+                  description: The NetworkPolicy admits any pod to the metrics port.
                   type: boolean
                 allowUnencryptedBackups:
                   description: Allows backups to a bucket without backup.encryption. Anyone with read access to the bucket can
@@ -14272,6 +14346,13 @@ spec:
                       enum:
                         - Anyone
                         - Namespace
+                    defaultScrapers:
+                      description: Without monitoring.scrapers, only the chart value networkPolicies.scrapers may reach the metrics
+                        port. defaultClients implies it. Quorate sets it in a new cluster, unless
+                        allowAnyScraper is true.
+                      type: string
+                      enum:
+                        - Installation
                     istioAmbient:
                       description: Admits the clients to the tunnel of Istio's ambient mode, and its kubelet probes. The tunnel
                         reaches every port, so add an AuthorizationPolicy.
@@ -14303,8 +14384,8 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     scrapers:
-                      description: Who may reach the metrics port, as "from" in a NetworkPolicy. With networkPolicy.defaultClients,
-                        the default is the chart value networkPolicies.scrapers. Otherwise anyone may.
+                      description: Who may reach the metrics port, as "from" in a NetworkPolicy. The default is the chart value
+                        networkPolicies.scrapers. With allowAnyScraper or allowOpenPorts, anyone may.
                       minItems: 1
                       type: array
                       items:
@@ -14417,6 +14498,9 @@ spec:
                   type: boolean
                 allowOpenPorts:
                   description: "Quorate creates no NetworkPolicy: any pod reaches the peer and admin ports."
+                  type: boolean
+                allowAnyScraper:
+                  description: The NetworkPolicy admits any pod to the metrics port.
                   type: boolean
                 allowUnencryptedBackups:
                   description: Allows backups to a bucket without backup.encryption. Anyone with read access to the bucket can
@@ -15313,6 +15397,12 @@ spec:
                       - name
                       - access
                   description: ACL users in addition to "default". Requires spec.password.
+                protectFunctions:
+                  description: A user that is limited to some keys or channels cannot change function libraries, unless its
+                    rules say so. Quorate sets it in a new cluster, unless allowSharedFunctions is true.
+                  type: boolean
+                  enum:
+                    - true
                 tls:
                   description: TLS between members and for clients. Certificates are issued and renewed automatically. A new
                     cluster gets it, unless allowUnencrypted is true.
@@ -16003,6 +16093,13 @@ spec:
                       enum:
                         - Anyone
                         - Namespace
+                    defaultScrapers:
+                      description: Without monitoring.scrapers, only the chart value networkPolicies.scrapers may reach the metrics
+                        port. defaultClients implies it. Quorate sets it in a new cluster, unless
+                        allowAnyScraper is true.
+                      type: string
+                      enum:
+                        - Installation
                     istioAmbient:
                       description: Admits the clients to the tunnel of Istio's ambient mode, and its kubelet probes. The tunnel
                         reaches every port, so add an AuthorizationPolicy.
@@ -16034,8 +16131,8 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     scrapers:
-                      description: Who may reach the metrics port, as "from" in a NetworkPolicy. With networkPolicy.defaultClients,
-                        the default is the chart value networkPolicies.scrapers. Otherwise anyone may.
+                      description: Who may reach the metrics port, as "from" in a NetworkPolicy. The default is the chart value
+                        networkPolicies.scrapers. With allowAnyScraper or allowOpenPorts, anyone may.
                       minItems: 1
                       type: array
                       items:
@@ -16117,12 +16214,19 @@ spec:
                 allowUnencrypted:
                   description: Disables TLS for members and clients. Anyone who can capture the traffic can read the data.
                   type: boolean
+                allowSharedFunctions:
+                  description: Lets every readWrite user change function libraries. Its code then runs with the keys of any user
+                    that calls the function.
+                  type: boolean
                 allowWriteLoss:
                   description: A write is acknowledged before it is synced on more than one member. A power loss or a lost
                     volume can lose it.
                   type: boolean
                 allowOpenPorts:
                   description: "Quorate creates no NetworkPolicy: any pod reaches the peer and admin ports."
+                  type: boolean
+                allowAnyScraper:
+                  description: The NetworkPolicy admits any pod to the metrics port.
                   type: boolean
                 allowUnencryptedBackups:
                   description: Allows backups to a bucket without backup.encryption. Anyone with read access to the bucket can
@@ -18857,6 +18961,13 @@ spec:
                       enum:
                         - Anyone
                         - Namespace
+                    defaultScrapers:
+                      description: Without monitoring.scrapers, only the chart value networkPolicies.scrapers may reach the metrics
+                        port. defaultClients implies it. Quorate sets it in a new cluster, unless
+                        allowAnyScraper is true.
+                      type: string
+                      enum:
+                        - Installation
                     istioAmbient:
                       description: Admits the clients to the tunnel of Istio's ambient mode, and its kubelet probes. The tunnel
                         reaches every port, so add an AuthorizationPolicy.
@@ -18888,8 +18999,8 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     scrapers:
-                      description: Who may reach the metrics port, as "from" in a NetworkPolicy. With networkPolicy.defaultClients,
-                        the default is the chart value networkPolicies.scrapers. Otherwise anyone may.
+                      description: Who may reach the metrics port, as "from" in a NetworkPolicy. The default is the chart value
+                        networkPolicies.scrapers. With allowAnyScraper or allowOpenPorts, anyone may.
                       minItems: 1
                       type: array
                       items:
@@ -19001,6 +19112,9 @@ spec:
                   type: boolean
                 allowOpenPorts:
                   description: "Quorate creates no NetworkPolicy: any pod reaches the peer and admin ports."
+                  type: boolean
+                allowAnyScraper:
+                  description: The NetworkPolicy admits any pod to the metrics port.
                   type: boolean
                 allowUnencryptedBackups:
                   description: Allows backups to a bucket without backup.encryption. Anyone with read access to the bucket can

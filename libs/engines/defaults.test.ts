@@ -10,6 +10,8 @@ import { pacer } from '../members/testing/pace.ts';
 import type { Engine } from '../reconciler/contract.ts';
 import type { Decision } from '../reconciler/decision.ts';
 import { replay } from '../reconciler/replay.ts';
+import { redisSpec } from './redis/resource.ts';
+import { redisRules } from './redis/rules.ts';
 import { allSimulated, reconcileOnce, type Simulated, simulated } from './testing/simulated.ts';
 
 /** G21: an absent field keeps what the cluster has, and a new cluster gets the safe value. */
@@ -85,7 +87,7 @@ function clusterOf(name: Simulated, more: object = {}) {
   };
 }
 
-const isOwn = ({ metadata }: KubeObject) => metadata.name === 'example';
+const isOwn = ({ metadata }: KubeObject) => metadata.name === 'example.ingress';
 
 const conditionOf = ({ plan }: Decision, type: string) =>
   plan?.status?.conditions.find((each) => each.type === type);
@@ -249,6 +251,23 @@ test('a policy that names no clients does not open a new cluster without a login
   assert.equal(old.spec()['allowAnyClient'], true);
 });
 
+test('a Redis user with limited keys can plant a function in no new cluster, and keeps that right in an old one', async () => {
+  const users = [
+    { name: 'shop', access: 'readWrite', keys: ['cart:*'] },
+    { name: 'admin', access: 'readWrite' },
+  ];
+  const spec = { password: {}, users };
+  const [fresh, old] = [clusterOf('redis with one shard', spec), clusterOf('redis with one shard', spec)];
+  await old.asBefore();
+  async function denied(cluster: typeof old): Promise<string[]> {
+    await cluster.settle();
+    const all = redisRules.template(redisSpec.parse(cluster.spec())).users ?? [];
+    return all.filter(({ rules }) => rules?.includes('-function|load')).map(({ name }) => name);
+  }
+  assert.deepEqual([await denied(fresh), await denied(old)], [['shop'], []]);
+  assert.equal(old.spec()['allowSharedFunctions'], true);
+});
+
 test('a spec that asks for a protection and waives it is refused, and the cluster keeps it', async () => {
   const cluster = clusterOf('postgres', { tls: {} });
   await cluster.settle();
@@ -381,6 +400,20 @@ test("the default policy admits only the installation's scrapers to the metrics"
   process.env['QUORATE_SCRAPERS'] = JSON.stringify(from);
   await cluster.settle();
   assert.partialDeepStrictEqual(admitted(), [{ from }]);
+});
+
+test("a policy of the user's opens the metrics of no new cluster, and closes those of no old one", async () => {
+  const spec = { monitoring: {}, networkPolicy: { clients: [{ podSelector: {} }] } };
+  const [fresh, old] = [clusterOf('postgres', spec), clusterOf('postgres', spec)];
+  const openRules = ({ policy }: typeof old) =>
+    policy().ingress.filter(({ from }: { from?: object }) => !from);
+  await old.asBefore();
+  for (const cluster of [fresh, old]) await cluster.settle();
+  assert.deepEqual(openRules(fresh), []);
+  assert.deepEqual(openRules(old), [{ ports: [{ port: 9187, protocol: 'TCP' }] }]);
+  await old.patch(securingEdit(old.engine, old.spec()));
+  await old.settle();
+  assert.deepEqual(openRules(old), []);
 });
 
 test("the default policy admits the sidecars' ports, and leaves the clients to the namespace's own policies", async () => {

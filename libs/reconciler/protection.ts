@@ -19,6 +19,11 @@ export interface Protection<Spec = any> {
   appliesTo?(spec: Spec): boolean;
   /** It does not apply with `persistence: false`. */
   needsPvcs?: true;
+  /**
+   * A boolean `option` within `field` that weakens the protection, and that a default value may set. `strictName` is the key, in what
+   * Quorate stores, for a cluster without it.
+   */
+  relaxation?: { option: string; strictName: string };
   /** A new cluster gets the waiver, because the kind's manifests must work with clients that have no credentials. */
   isOffByDefault?: true;
   /** A running cluster cannot get it. */

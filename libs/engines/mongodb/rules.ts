@@ -10,6 +10,7 @@ import {
   type Rules,
   readinessBy,
   rotationVariables,
+  script,
   startsListeningOn,
   type Template,
   withArchive,
@@ -112,6 +113,8 @@ function template(spec: MongodbSpec): Template {
   };
 }
 
+const wrapper = { paths: ['/usr/local/sbin/mongosh'], script: script('libs/engines/mongodb/pod/client.sh') };
+
 function process({
   cluster,
   number,
@@ -130,7 +133,7 @@ function process({
       { name: 'POD_IP', valueFrom: { fieldRef: { fieldPath: 'status.podIP' } } },
     ],
     dataFolder,
-    ...(tls?.clients && { secrets: { [tlsFolder]: tls.clients.files.secret } }),
+    ...(tls?.clients && { secrets: { [tlsFolder]: tls.clients.files.secret }, wrapper }),
     restore: ['sh', '-c', restore, 'restore', ...layoutFlags(spec.config)],
     fromSnapshot: [fromSnapshot, ...layoutFlags(spec.config)],
     readinessProbe: readinessBy(listensOn(clientPort)),

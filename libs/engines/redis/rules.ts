@@ -31,7 +31,7 @@ import { sourceSentinel, settingsOf as sourceSettingsOf } from './source/setting
 import { cacheMembersIn, redisState } from './state.ts';
 import { redisStep } from './steps/builder.ts';
 import { isCache, wantedNodes } from './topology.ts';
-import { tenantRules, withAclRules } from './users.ts';
+import { tenantRules, withAclRules, withoutFunctionChanges } from './users.ts';
 
 export const redisRules: Rules<RedisSpec, RedisMemberStatus, undefined> = {
   name: 'redis',
@@ -90,7 +90,9 @@ function template(spec: RedisSpec): Template {
     paused,
     pod,
     password,
-    users: spec.users?.map(withAclRules),
+    users: spec.users?.map((user) =>
+      withAclRules(spec.protectFunctions ? withoutFunctionChanges(user) : user),
+    ),
     backup,
     replaceAfter: spec.replaceAfter,
     ...imageFor(image),
@@ -134,6 +136,11 @@ const untilSwitchover = (ask: string): string =>
   `for turn in $(seq ${preStopSeconds * 5}); do ${ask} role | head -n 3 | tr '\\n' ' ' | grep -qE '^master [0-9]+ [^ ]' || break; sleep 0.2; done; [ "$turn" = 1 ] || sleep 2`;
 
 const startScript = script('libs/engines/redis/pod/start.sh');
+
+const wrapper = {
+  paths: ['redis-cli', 'valkey-cli'].map((program) => `/usr/local/sbin/${program}`),
+  script: script('libs/engines/redis/pod/client.sh'),
+};
 
 const checkScript = script('libs/engines/redis/pod/check-backup.sh');
 
@@ -216,6 +223,7 @@ function process(member: NewMember<RedisSpec, undefined>): MemberProcess {
     ],
     dataFolder: '/data',
     ...(files && { secrets: { [tlsFolder]: files.secret } }),
+    ...(isOnly && { wrapper }),
     ...(spec.sentinel && { companion: sentinelProcess(member, spec.sentinel) }),
     beforeEnd: ['sh', '-c', untilSwitchover(askHealth(files ? withTls : ''))],
     readinessProbe: readinessBy(`${askHealth(files ? withTls : '')} ${isReady}`),

@@ -10,7 +10,8 @@ interface Asked {
   password?: object | undefined;
   tls?: object | undefined;
   durability?: string | undefined;
-  networkPolicy?: { clients?: unknown; defaultClients?: unknown } | undefined;
+  networkPolicy?: { clients?: unknown; defaultClients?: unknown; defaultScrapers?: unknown } | undefined;
+  monitoring?: { scrapers?: unknown } | undefined;
   persistence?: boolean | undefined;
   backup?: ClusterBackup | undefined;
   source?: SourceSpec | undefined;
@@ -47,6 +48,7 @@ const encryption: Protection<Asked> = {
       'Disables TLS for members and clients. Anyone who can capture the traffic can read the data.',
   },
   isOn: ({ tls }) => tls !== undefined,
+  relaxation: { option: 'allowPlaintext', strictName: 'tlsOnly' },
   defaultValue: unlessAdopted({}),
 };
 
@@ -92,6 +94,22 @@ const namedClients: Protection<Asked> = {
   isOn: ({ networkPolicy }) => (networkPolicy?.clients ?? networkPolicy?.defaultClients) !== undefined,
   defaultValue: () => 'Namespace',
   appliesTo: ({ networkPolicy }) => networkPolicy !== undefined,
+};
+
+/** For a manifest that has a `networkPolicy` of its own. */
+const namedScrapers: Protection<Asked> = {
+  name: 'scrapers',
+  risk: 'metrics open to all',
+  field: 'networkPolicy.defaultScrapers',
+  waiver: {
+    field: 'allowAnyScraper',
+    value: true,
+    description: 'The NetworkPolicy admits any pod to the metrics port.',
+  },
+  isOn: ({ networkPolicy, monitoring }) =>
+    (monitoring?.scrapers ?? networkPolicy?.defaultScrapers ?? networkPolicy?.defaultClients) !== undefined,
+  defaultValue: () => 'Installation',
+  appliesTo: ({ networkPolicy, monitoring }) => networkPolicy !== undefined && monitoring !== undefined,
 };
 
 const volumes: Protection<Asked & { storage?: object | undefined }> = {
@@ -158,6 +176,7 @@ export const protections = {
   syncedWrites,
   closedPorts,
   namedClients,
+  namedScrapers,
   volumes,
   persistence,
   encryptedBackups,
