@@ -74,10 +74,16 @@ export async function enableAuthentication(call: Call, root: string, own: string
   const change = (name: string, request: object) => call('Auth', name, request, requireLeader);
   await change('RoleAdd', { name: 'root' }).catch(unless('role name already exists'));
   for (const [name, password] of Object.entries({ [ownUser]: own, root })) {
-    await change('UserAdd', { name, password }).catch((error: unknown) => {
-      unless('user name already exists')(error);
-      return change('UserChangePassword', { name, password });
-    });
+    // Setting even the same password would end the user's tokens.
+    const hasPassword = await change('Authenticate', { name, password }).then(
+      () => true,
+      () => false,
+    );
+    if (!hasPassword)
+      await change('UserChangePassword', { name, password }).catch((error: unknown) => {
+        unless('user name not found')(error);
+        return change('UserAdd', { name, password });
+      });
     await change('UserGrantRole', { user: name, role: 'root' });
   }
   await change('AuthEnable', {});
