@@ -318,3 +318,27 @@
 - why: New pods of a primary watch whether they are cut off.
   2cd8b83d:
     createPod spec.containers.command: adopted mysql postgres redis session shortest-mysql shortest-postgres shortest-redis snapshot staging standby
+
+- why: New pods get the variables and scripts for a rotation of the members' password, and count those variables in an annotation. Running pods are left alone.
+  2cd8b83d:
+    createPod spec.initContainers: staging
+    createPod spec.containers.readinessProbe: mysql postgres shortest-mysql shortest-postgres snapshot staging standby
+    createPod spec.containers.env: mongodb mysql nats postgres shortest-cassandra shortest-mongodb shortest-mysql shortest-nats shortest-postgres snapshot staging standby
+    createPod metadata.annotations: mongodb mysql nats postgres shortest-cassandra shortest-mongodb shortest-mysql shortest-nats shortest-postgres snapshot staging standby
+    createPod spec.containers.command: kafka mongodb nats shortest-cassandra shortest-kafka shortest-mongodb shortest-nats
+  90858537:
+    createPod spec.containers.readinessProbe: mysql
+    createPod spec.containers.command: kafka mongodb nats
+    createPod spec.containers.env: cassandra mongodb mysql nats postgres snapshot staging standby
+    createPod metadata.annotations: cassandra mongodb mysql nats postgres snapshot staging standby
+  7cd2b132:
+    createPod spec.containers.readinessProbe: mysql
+    createPod spec.containers.command: kafka
+    createPod spec.containers.env: cassandra mongodb mysql nats postgres staging standby
+    createPod metadata.annotations: cassandra nats staging standby
+  18538203:
+    createPod spec.containers.readinessProbe: mysql
+    createPod spec.containers.env: cassandra mongodb mysql nats postgres standby
+    createPod metadata.annotations: cassandra nats standby
+  69c6756e:
+    createPod spec.containers.env: cassandra

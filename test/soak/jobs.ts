@@ -5,6 +5,7 @@ import { releases } from '../compat/releases.ts';
 import { adoptedEngines } from '../e2e/adoption/shapes/shape.ts';
 import { nameOf } from '../e2e/run/files.ts';
 import { sandboxOnly } from '../e2e/run/sandbox-only.ts';
+import { historiesOf } from '../explore/scenarios.ts';
 import { nodeTest } from '../parts.ts';
 import { explore, fourNodes, simulationTests, upgradesFrom } from '../release-parts.ts';
 import { createRandom } from '../support/random.ts';
@@ -34,6 +35,9 @@ export function longJobs(seed: number): Job[] {
       ...['daily', 'disaster', 'secrets', 'clients', 'nodes', 'network-volumes', 'zone', 'node-pool'].map(
         (name) => job(`${name}/${engine}`, ...explore('gate', '--scenario', name, '--engine', engine)),
       ),
+      ...['defaults', 'rotation', 'throw-away']
+        .filter((name) => historiesOf(name, [engine]).length > 0)
+        .map((name) => job(`${name}/${engine}`, ...explore('gate', '--scenario', name, '--engine', engine))),
       ...['ipv6', 'mesh'].map((variant) =>
         job(
           `${variant}/${engine}`,

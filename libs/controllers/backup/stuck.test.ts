@@ -25,7 +25,7 @@ function backupTo(to: object) {
     spec: {},
   });
   kube.put(resourceTypes.pod, { ...podOf(1), status: { conditions: [{ type: 'Ready', status: 'True' }] } });
-  const spec = { cluster: { kind: resource.kind, name }, to };
+  const spec = { cluster: { kind: resource.kind, name }, to, allowUnencryptedBackups: true };
   kube.put(backupType, { apiVersion: 'x/v1', kind: 'Backup', metadata: { namespace, name: 'daily' }, spec });
   const engine = backupEngine([
     { name: rules.name, resource, copying: { smallest: {} } } as unknown as Engine,

@@ -212,6 +212,10 @@ export function valuesFor(engine: Engine): Record<string, Values> {
     'backup.to.claim.prefix': { good: ['nightly'] },
     'maintenance.windows': { good: [[], [{ schedule: '* * * * *', duration: '1h' }]] },
     'maintenance.timeZone': { good: ['Asia/Tokyo'], bad: ['Asia/Atlantis'] },
+    // The step `rotate` draws a rotation. One that began by itself would restart members in a round that expects none.
+    'rotation.schedule': { good: ['0 3 29 2 *'], bad: ['0 3 31 2 *'] },
+    'rotation.timeZone': { good: ['Asia/Tokyo'], bad: ['Asia/Atlantis'] },
+    'rotation.gracePeriod': { good: ['10s'] },
     'monitoring.image': { bad: [`${missingImage}:1`] },
     'monitoring.args': { bad: [['--missing']] },
     'monitoring.resources': resources,

@@ -35,7 +35,7 @@ test('spec.sentinel opens its port inside Kubernetes only, and can be taken back
   await cluster.rest();
   assert.match(cluster.condition('SpecApplied'), /^True/);
   assert.deepEqual(listening(cluster), [
-    'NetworkPolicy example',
+    'NetworkPolicy example.ingress',
     ...['', '-client', '-primary', '-replica'].map((end) => `Service example${end}`),
   ]);
   assert.equal(cluster.having('mymaster').length, cluster.pods().length);
