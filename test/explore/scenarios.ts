@@ -165,7 +165,7 @@ export const scenarios: Record<string, Scenario> = {
     const steps = [
       ...onLeader('delete-pod'),
       ...[quorate('restart KEY --yes'), settle, noPvc],
-      ...[...onLeader('delete-all-pods'), isReported, noPvc],
+      ...[{ do: 'lose-all-data' }, settle, isReported, noPvc],
     ];
     return ['etcd', 'redis', 'app'].includes(name)
       ? []

@@ -130,6 +130,26 @@ async function loseNamespace(run: Run): Promise<unknown> {
 export const disaster: Record<string, Operation> = {
   grow: { reach: 'pod', run: grow },
   'back-up-offsite': { reach: 'pod', run: (run, { name }) => backUpOffsite(run, name) },
+  /** Of a throw-away cluster. The application then starts again and creates its tables, as it must with an empty database. */
+  'lose-all-data': {
+    async run(run) {
+      const { cluster, round, application } = run;
+      const lost = cluster.members.map(({ metadata }) => metadata.name);
+      round.mayLoseSince(0);
+      round.stopWrites();
+      round.callFor('replacement');
+      round.addFaults(lost.length, lost);
+      round.silence = 'brief';
+      run.fresh = undefined;
+      await application.pause(true);
+      await cluster.place.kubectl.run('delete', 'pod', ...lost, '--ignore-not-found');
+      await run.until(() => application.prepare(run.size).then(() => true), 300_000);
+      await application.pause(false);
+      // Until then, its readers look for writes from before the loss.
+      const sinceMs = Date.now();
+      await run.until(() => application.acknowledged.some(({ atMs }) => atMs > sinceMs + 8000), 90_000);
+    },
+  },
   'lose-namespace': { reach: 'pod', run: loseNamespace },
   /** After a restore of the backup that `back-up-offsite` has taken. It follows no advice: the cluster must return by itself. */
   'check-sizes': {

@@ -32,8 +32,9 @@ async function working(run: Run, logins: Binding[]): Promise<string[]> {
 }
 
 /** A rotation waits for a healthy cluster, and a fault of this round lasts until after this step. */
-function begins({ round }: Run): boolean {
+function begins({ round, size }: Run): boolean {
   if (round.steps > 1) return false;
+  if (size === 1) round.mayStopWrites = true;
   round.callFor('restart');
   round.undisturbed = undefined;
   return true;
