@@ -118,7 +118,7 @@ function drawStart(random: Random, { name, versions, schema }: Engine, hasPgBoun
       schema.properties?.['storage']?.properties?.['log'] !== undefined && 2,
       { storage: { log: { size: '1Gi' } } },
     ],
-    [name === 'redis' && 2, { persistence: false }],
+    [!['etcd', 'app'].includes(name) && 2, { persistence: false }],
     [name === 'redis' && 2, { shards: 1, sentinel: {} }],
     [name === 'postgres' && 1, { locale: { provider: 'icu', name: 'de-DE' } }],
     // NATS needs three members. The edits of Kafka and Cassandra assume three.
@@ -182,6 +182,10 @@ function drawRound(drawing: Drawing): Step[] {
       () => drawTableRestore(drawing, ofPod),
     ],
     [1, () => [{ do: 'recreate' }, { do: 'compare' }]],
+    [
+      start['persistence'] === false && engine.name !== 'redis' && 8,
+      () => [{ do: 'lose-all-data' }, { do: 'compare' }],
+    ],
     [
       hasDisks && start['persistence'] !== false && 1,
       () => [{ do: 'backup' }, { do: 'fail-restore' }, { do: 'compare' }],
