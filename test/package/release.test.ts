@@ -24,7 +24,8 @@ test('npm run release writes the package, the chart, the manifests, the image an
     `${name}.yaml`,
   ];
   assert.deepEqual(readdirSync(cwd).sort(), files.sort());
-  const sh = (line: string) => execFileSync('bash', ['-ec', line], { cwd, encoding: 'utf8' });
+  const sh = (line: string) =>
+    execFileSync('bash', ['-ec', line], { cwd, encoding: 'utf8', maxBuffer: 2 ** 26 });
   sh('sha256sum --check SHA256SUMS');
   for (const rendered of [await helm(['template', join(cwd, `${name}-chart.tgz`)]), sh(`cat ${name}.yaml`)])
     assert.ok(rendered.includes(`image: "quorate:${version}"`));

@@ -11,7 +11,7 @@ export const chart = resolve('deploy/helm/quorate');
 /** Runs helm with `input` on stdin; throws with its output on failure. */
 export async function helm(args: string[], input = ''): Promise<string> {
   const { helm: program = '' } = await ensurePrograms(['helm'], console.error);
-  const running = promisify(execFile)(program, args);
+  const running = promisify(execFile)(program, args, { maxBuffer: 2 ** 26 });
   running.child.stdin?.end(input);
   return (await running).stdout;
 }
