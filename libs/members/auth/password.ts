@@ -98,11 +98,12 @@ export const dataOf = (entries: Data): Data =>
 export function versionOf(secret: KubeObject | undefined): string {
   const { members, ...values } = entriesOf(secret);
   if (members === undefined) return secret?.metadata.resourceVersion ?? '';
-  return keyedDigest(members, sortedJson(values));
+  return passwordVersion(sortedJson(values), members);
 }
 
-const keyedDigest = (key: string, text: string): string =>
-  createHmac('sha256', key).update(text).digest('hex').slice(0, 12);
+/** Identifies a password without revealing it. `secret` keys the digest. */
+export const passwordVersion = (password: string, secret: string): string =>
+  createHmac('sha256', secret).update(password).digest('hex').slice(0, 12);
 
 /** The container's variables with the second password that members accept during a rotation. At most one is set. */
 export const rotationVariables = (cluster: string): object[] =>
@@ -181,7 +182,7 @@ export async function readPassword(
       }),
       other: next !== undefined ? 'next' : previous !== undefined ? 'previous' : null,
       ...(otherMembers && { otherMembers }),
-      ...(wasRotated && members !== undefined && { membersVersion: keyedDigest(members, 'members') }),
+      ...(wasRotated && members !== undefined && { membersVersion: passwordVersion('members', members) }),
       ...(asked?.secret !== undefined && { isGiven: true }),
       ...(password === '' && { isEmpty: true }),
       ...(isForeign && { isForeign }),

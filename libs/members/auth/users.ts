@@ -1,4 +1,3 @@
-import { createHmac } from 'node:crypto';
 import { z } from 'zod';
 import type { ObserveContext } from '../../reconciler/contract.ts';
 import { digest } from '../../reconciler/digest.ts';
@@ -16,6 +15,7 @@ import { hasPrefix } from '../spec/tenants.ts';
 import type { World } from '../world.ts';
 import { isGenerated, readListedLogin } from './generated-password.ts';
 import type { InitSqlSource } from './init-sql-sources.ts';
+import { passwordVersion } from './password.ts';
 import { tenancyChange } from './revocation.ts';
 import { userBindingCauses, userBindingName } from './user-bindings.ts';
 import { type UserOptions, withRolesThat } from './user-options.ts';
@@ -199,10 +199,6 @@ export interface AccessFact {
 }
 
 export const noAccess: AccessFact = { users: {}, databases: {} };
-
-/** Identifies a password without revealing it. `secret` keys the digest. */
-export const passwordVersion = (password: string, secret: string): string =>
-  createHmac('sha256', secret).update(password).digest('hex').slice(0, 12);
 
 /** Returns the logins by the name of their user. */
 export async function readUserLogins(

@@ -1,11 +1,11 @@
 import { formatKey } from '../../kube/key.ts';
 import type { ObserveContext } from '../../reconciler/contract.ts';
 import { type Address, bindingEntries } from '../auth/binding.ts';
-import type { Passwords } from '../auth/password.ts';
+import { type Passwords, passwordVersion } from '../auth/password.ts';
 import { rotationsIn } from '../auth/rotation-stamp.ts';
 import { addressOfUser, readUserBindings } from '../auth/user-bindings.ts';
 import { givenPasswordOf, textOf } from '../auth/user-password.ts';
-import { passwordVersion, readUserLogins, usersFact } from '../auth/users.ts';
+import { readUserLogins, usersFact } from '../auth/users.ts';
 import { RecentlyUsed } from '../client/expiring.ts';
 import { answer } from '../facts/answer.ts';
 import type { Facts } from '../facts/facts.ts';

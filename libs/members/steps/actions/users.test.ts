@@ -2,8 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { createMemoryKube } from '../../../kube/memory-kube.ts';
 import { resourceTypes } from '../../../kube/object.ts';
-import { dataOf } from '../../auth/password.ts';
-import { passwordVersion } from '../../auth/users.ts';
+import { dataOf, passwordVersion } from '../../auth/password.ts';
 import { changeAccess, type UserAdmin } from './users.ts';
 
 test('revocations come first, and no failure holds up another user or database', async () => {

@@ -8,16 +8,11 @@ import {
 } from '../../../kube/object.ts';
 import type { ActContext, StepOutcome } from '../../../reconciler/contract.ts';
 import { generatedSecretName, isGenerated, readListedLogin } from '../../auth/generated-password.ts';
+import { passwordVersion } from '../../auth/password.ts';
 import { userBindingName } from '../../auth/user-bindings.ts';
 import type { UserOptions } from '../../auth/user-options.ts';
 import { givenPasswordOf, type Login, textOf } from '../../auth/user-password.ts';
-import {
-  type AccessChange,
-  type Database,
-  type Grant,
-  passwordVersion,
-  type User,
-} from '../../auth/users.ts';
+import type { AccessChange, Database, Grant, User } from '../../auth/users.ts';
 import { entriesOf } from '../../objects/secret.ts';
 import { hasPrefix } from '../../spec/tenants.ts';
 import { readLogin } from '../../tenants/secrets.ts';
